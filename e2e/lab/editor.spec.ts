@@ -126,6 +126,8 @@ test('an unfinished design is saved with its positions, and a link does not over
   );
   const service = await middleOf(component(page, 'Service'));
   await drag(paletteItem(page, 'Rate limiter'), { x: service.x, y: service.y + 120 });
+  await expect(message(page)).toContainText('It is called by Clients and calls Service.');
+  await button(page, 'Remove this call').click();
   await expect(verdict(page)).toContainText('Connect Rate limiter to a component to run the design.');
   await expect(page.getByText('Saved in this browser.')).toBeVisible();
 
@@ -136,6 +138,9 @@ test('an unfinished design is saved with its positions, and a link does not over
   const above = await middleOf(component(page, 'Service'));
   const below = await middleOf(component(page, 'Rate limiter'));
   expect(below.y - above.y).toBeGreaterThan(100);
+  await component(page, 'Clients').click();
+  await button(page, 'Remove this call').click();
+  await drag(component(page, 'Clients').locator('.de-handle'), component(page, 'Service'));
   await drag(component(page, 'Rate limiter'), connection(page, 'Clients', 'Service'));
   await expect(message(page)).toHaveText('It is called by Clients and calls Service.');
   await expect(verdict(page)).toContainText('The objective is met.');
@@ -212,7 +217,7 @@ test.describe('on a phone', () => {
     await expect(verdict(page)).toBeInViewport({ ratio: 0.9 });
     const label = connection(page, 'Service', 'Database').locator('.de-rate');
     expect(
-      await label.evaluate((text: SVGTextElement) => 13 * (text.getScreenCTM()?.a ?? 0)),
+      await label.evaluate((text: SVGTextElement) => 14 * (text.getScreenCTM()?.a ?? 0)),
     ).toBeGreaterThan(11);
 
     await page.getByRole('tab', { name: 'Design' }).tap();

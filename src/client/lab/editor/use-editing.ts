@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Design } from '../../../lab/model/design.ts';
 import { titleOf } from '../results/labels.ts';
-import { placeBetween } from './canvas/placement.ts';
+import { addComponent } from './add-component.ts';
 import type { DesignEditorProps } from './editor-props.ts';
 import { groupEdits, listTitles } from './group-edits.ts';
-import { keyOf, type Selection } from './selection.ts';
-import { callsOf, createComponent, disconnect, mapValues } from './sheet/edit.ts';
+import { keyOf, type DropTarget, type Selection } from './selection.ts';
+import { createComponent, disconnect, mapValues } from './sheet/edit.ts';
 import { inspectSheet, problemOf } from './sheet/inspect.ts';
 import { isNote, noteLimits } from './sheet/notes.ts';
 import type { Position, Positions, Sheet } from './sheet/sheet-link.ts';
@@ -28,7 +28,8 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
   const selection = selected.length === 1 ? selected.find(({ id }) => !isNote(id)) : undefined;
   const group = selected.flatMap(({ id, to }) => (to === undefined ? [id] : []));
   const isEditable = onChange !== undefined;
-  const { attach, connect, insert } = code ?? usualWiring;
+  const wiring = code ?? usualWiring;
+  const { connect } = wiring;
   const restriction: Editing['restriction'] = {
     isFixed: (id) => !isEditable || (limits?.isFixed?.(id) ?? false),
     setting: (...where) => isEditable && (limits?.setting?.(...where) ?? true),
@@ -59,16 +60,13 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
     announce(describe && { text: describe(inspectSheet(effective(next)).design) });
     return true;
   };
-  /** Wires the component `id` of `parts` into a connection. */
-  const insertion = (parts: Sheet['parts'], id: string, from: string, to: string): Partial<Sheet> => {
-    const wired = insert(parts, id, from, to);
-    const isBetween = callsOf(wired[id]).some((call) => call.to === to);
-    const others = Object.fromEntries(Object.entries(positions()).filter(([other]) => other !== id));
-    return {
-      parts: wired,
-      layout: sheet.layout && (isBetween ? placeBetween(others, id, from, to) : others),
-    };
-  };
+  const addAt = (parts: Sheet['parts'], id: string, target: Partial<DropTarget>): Partial<Sheet> =>
+    addComponent(parts, id, target, {
+      wiring,
+      positions: positions(),
+      isPlacedByHand: sheet.layout !== undefined,
+      isAllowed: (wired) => restriction.check({ ...sheet, parts: wired }) === undefined,
+    });
 
   const basics = { ...inspection, sheet, restriction, apply, reject, selectGroup };
   const edits = groupEdits(basics, positions, limits?.check);
@@ -85,13 +83,7 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
     select,
     add: (item, target) => {
       const { id, parts } = createComponent(sheet.parts, item);
-      const over = target ? target.over : selection;
-      const change: Partial<Sheet> =
-        over?.to !== undefined
-          ? insertion(parts, id, over.id, over.to)
-          : target && !over
-            ? { parts, layout: { ...positions(), [id]: target.position } }
-            : { parts: attach(parts, id, over?.id), layout: sheet.layout && positions() };
+      const change = addAt(parts, id, target ?? { over: selection });
       if (apply(change, (next) => `Added ${titleOf(next, id)}. ${describeWiring(next, id)}`)) select({ id });
     },
     possibleCallees: (from) =>
@@ -109,7 +101,7 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
       const shift = ([x, y]: Position, each: string): Position =>
         moved.includes(each) ? [x + position[0] - fromX, y + position[1] - fromY] : [x, y];
       if (over?.to === undefined) apply({ layout: mapValues(positions(), shift) });
-      else apply(insertion(sheet.parts, id, over.id, over.to), (next) => describeWiring(next, id));
+      else apply(addAt(sheet.parts, id, { position, over }), (next) => describeWiring(next, id));
     },
     remove: ({ id, to }) => {
       if (to === undefined) return edits.removeGroup([id]);

@@ -41,6 +41,10 @@ export function Canvas(props: CanvasProps) {
         selectGroup: (ids) => latest.current.editing.selectGroup(ids),
         write: (target) => latest.current.onWrite(target),
         connect: (from, to) => latest.current.editing.connect(from, to),
+        pressHandle: (id) => {
+          latest.current.editing.select({ id });
+          latest.current.editing.announce({ text: 'To connect, drag the + onto another component.' });
+        },
         move: (id, target) => latest.current.editing.move(id, target),
       });
       const onClipboard = (event: ClipboardEvent): void =>

@@ -6,7 +6,7 @@ import { isNote } from '../sheet/notes.ts';
 import type { Position } from '../sheet/sheet-link.ts';
 import type { Drawing, DrawnConnection } from './drawing.ts';
 import { exportSvg } from './export-svg.ts';
-import { firstClear, labelSize } from './placement.ts';
+import { aligned, firstClear, labelSize } from './placement.ts';
 import {
   arrowLabels,
   boxAttributes,
@@ -26,6 +26,8 @@ export interface Gestures {
   /** A double click on a component or note, or on the background. */
   write: (target: string | Position) => void;
   connect: (from: string, to: string) => void;
+  /** A click on the handle from which connections are dragged. */
+  pressHandle: (id: string) => void;
   /** `over` is the connection on which an unconnected component was dropped. */
   move: (id: string, target: DropTarget) => void;
 }
@@ -107,12 +109,14 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
   };
 
   const show: DiagramPaper['show'] = (...next) => {
+    if (shown?.[0].isPlacedByHand && next[0].isPlacedByHand) viewport.hold();
     shown = next;
     if (isDragging) return;
     const { components, connections, notes, flow } = next[0];
     const taken = [...components, ...notes];
     const keys = [...taken, ...connections].map(keyOf);
     const hadFocus = host.contains(document.activeElement);
+    const added = taken.find(({ id }) => group().includes(id) && !graph.getCell(id));
     graph.set('flow', flow);
     graph.removeCells(graph.getCells().filter(({ id }) => !keys.includes(String(id))));
     for (const drawn of taken) {
@@ -142,6 +146,7 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
         tabindex: cell.id === (selected[0] ?? keys[0]) ? 0 : -1,
       });
     viewport.refit();
+    if (added) viewport.reveal(graph.getCell(added.id).getBBox());
     if (hadFocus && !host.contains(document.activeElement)) focus();
   };
 
@@ -175,6 +180,15 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
     graph.getConnectedLinks(box).length === 0 && !isNote(String(box.id)) && followers(box).length === 0
       ? connectionAt(box.getBBox().center())
       : undefined;
+
+  const alignedWithOthers = ({ x, y }: dia.Point, moved: readonly dia.Element[] = []): Position => {
+    const others = graph.getElements().filter((box) => !moved.includes(box));
+    const centres = others.map((box) => box.getBBox().center());
+    return aligned(
+      [x, y],
+      centres.map((centre) => [centre.x, centre.y]),
+    );
+  };
 
   let dragStart: dia.Point = { x: 0, y: 0 };
   let dragLast = dragStart;
@@ -223,18 +237,25 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
       for (const link of graph.getConnectedLinks(box)) link.vertices([]);
     highlight(insertionAt(model));
   });
-  paper.on('element:pointerup element:magnet:pointerup', ({ model }: dia.ElementView) => {
-    if (model.position().distance(dragStart) * paper.scale().sx > clickTolerance) {
-      const { x, y } = model.getBBox().center();
-      const over = selectionOf(insertionAt(model));
-      if (!over) viewport.hold();
-      gestures.move(String(model.id), { position: [x, y], over });
-    }
-    highlight(undefined);
-    isDragging = false;
-    // Afterwards, because JointJS is still finishing the gesture. This also reverts a rejected one.
-    requestAnimationFrame(() => shown && !lifetime.signal.aborted && show(...shown));
-  });
+  paper.on(
+    'element:pointerup element:magnet:pointerup',
+    ({ model }: dia.ElementView, { type }: dia.Event) => {
+      if (model.position().distance(dragStart) * paper.scale().sx > clickTolerance) {
+        const id = String(model.id);
+        const position = alignedWithOthers(model.getBBox().center(), [model, ...followers(model)]);
+        const over = selectionOf(insertionAt(model));
+        if (!over) viewport.hold();
+        gestures.move(id, { position, over });
+        // The next key acts on what was moved. On a phone, a selection would open the settings.
+        if (!group().includes(id) && !type.startsWith('touch')) gestures.select({ id });
+      }
+      highlight(undefined);
+      isDragging = false;
+      // Afterwards, because JointJS is still finishing the gesture. This also reverts a rejected one.
+      requestAnimationFrame(() => shown && !lifetime.signal.aborted && show(...shown));
+    },
+  );
+  paper.on('element:magnet:pointerclick', ({ model }) => gestures.pressHandle(String(model.id)));
   paper.on('link:connect', ({ model }) =>
     gestures.connect(String(model.source().id), String(model.target().id)),
   );
@@ -258,7 +279,7 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
       const over = highlight(
         graph.findElementsAtPoint(point).find(({ id }) => !isNote(String(id))) ?? connectionAt(point),
       );
-      return { position: [point.x, point.y], over };
+      return { position: alignedWithOthers(point), over };
     },
     toSvg: (title) => exportSvg(paper, title),
     remove: () => {

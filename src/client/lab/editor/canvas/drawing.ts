@@ -3,6 +3,7 @@ import type { Measurement } from '../../../../lab/engine/figure-api.ts';
 import { callSchema, type Call } from '../../../../lab/model/call.ts';
 import type { Component, ComponentKind } from '../../../../lab/model/components.ts';
 import type { Design } from '../../../../lab/model/design.ts';
+import { formatPercent } from '../../../../lab/model/format.ts';
 import { hasCores, kinds, machineCount } from '../../../../lab/model/kinds.ts';
 import { flowsOf, trafficOf } from '../../../../lab/model/traffic.ts';
 import { formatRate, titleOf } from '../../results/labels.ts';
@@ -48,7 +49,7 @@ export interface DrawnConnection extends Route {
   to: string;
   /** `index` is the position among the caller's calls, and `number` shows it if there are several. */
   calls: { index: number; number: string; settings: string[] }[];
-  /** The label: for each call, a line with its number and rate, and then its settings. */
+  /** The label: for each call, its number and rate, and then its settings. */
   lines: string[];
   isConditional: boolean;
   description: string;
@@ -65,6 +66,7 @@ export interface Drawing<Box = DrawnComponent> {
   connections: DrawnConnection[];
   notes: DrawnNote[];
   flow: Flow;
+  isPlacedByHand: boolean;
   isEditable?: boolean;
 }
 
@@ -101,18 +103,23 @@ function callPhrases(call: Call): string[] {
 /** Such as `on write, ×20, 3 attempts`. Empty for a plain call. */
 export const describeCall = (call: Call): string => callPhrases(call).join(', ');
 
-/** In px. Labels are narrow, because the width of the canvas limits the scale. */
-const labelWidth = 92;
+/** In px. Labels are short in the direction of the flow, which limits the scale. */
+const labelWidths: Record<Flow, number> = { LR: 100, TB: 160 };
 const noteWidth = 200;
 
-const labelLines = (calls: DrawnConnection['calls'], rateOf: (index: number) => string): string[] =>
-  calls.flatMap(({ index, number, settings }) => [
-    `${number} ${rateOf(index)}`.trim(),
-    ...wrap(
-      settings.map((phrase) => `${phrase},`),
-      labelWidth,
-    ).map((line) => line.slice(0, -1)),
-  ]);
+const labelLines = (
+  calls: DrawnConnection['calls'],
+  flow: Flow,
+  rateOf: (index: number) => string,
+): string[] =>
+  calls.flatMap(({ index, number, settings }) => {
+    const head = `${number} ${rateOf(index)}`.trim();
+    const phrases = settings.map((phrase) => `${phrase},`);
+    const lines = wrap(phrases, labelWidths[flow]).map((line) => line.slice(0, -1));
+    if (flow === 'LR') return [head, ...lines];
+    const [first = '', ...rest] = lines;
+    return [`${head} ${first}`.trim(), ...rest];
+  });
 
 export const findUnreached = (design: Design): string[] => {
   const reached = trafficOf(design).flatMap((stream) => [stream.clients, ...flowsOf(design, stream).keys()]);
@@ -137,7 +144,14 @@ export function drawDesign(
   const boxes = entries.map(([id, component]) => {
     const title = titleOf(design, id);
     const names = code?.namesOf(id, component) ?? [];
-    return { id, title, component, names, isUnreached: unreached.includes(id), ...boxSize(title, names) };
+    return {
+      id,
+      title,
+      component,
+      names,
+      isUnreached: unreached.includes(id),
+      ...boxSize(component.kind, title, names),
+    };
   });
   const arrows = entries.flatMap(([id, { kind, calls: all }]) =>
     [...new Set(all.map(({ to }) => to))].map((to) => {
@@ -155,7 +169,7 @@ export function drawDesign(
         to,
         calls,
         // With room for the rate, so that a result moves nothing.
-        lines: labelLines(calls, () => '0,000/s'),
+        lines: labelLines(calls, flow, () => '0,000/s'),
         isConditional: all.every(
           (call) => call.to !== to || call.when === 'miss' || call.when === 'fallback',
         ),
@@ -174,7 +188,12 @@ export function drawDesign(
       .flatMap((line) => wrap(line.split(/\s+/).flatMap(split), noteWidth - 28));
     return { id, text, lines, width: noteWidth, height: 18 + 17 * lines.length };
   });
-  return { ...placed, notes: placeNotes(sized, [...placed.components, ...labels], chosen), flow };
+  return {
+    ...placed,
+    notes: placeNotes(sized, [...placed.components, ...labels], chosen),
+    flow,
+    isPlacedByHand: chosen !== undefined,
+  };
 }
 
 const machineNames: Partial<Record<ComponentKind, string>> = { service: 'instance', queue: 'worker' };
@@ -215,7 +234,12 @@ export function annotate(
         : counted(running, machineNames[kind] ?? 'node');
     const detail = hasCores(kind) ? machines : rate === undefined ? '' : formatRate(rate);
     const hits = mean?.hitRatio === undefined ? '' : `${wholePercent(mean.hitRatio)} hits`;
-    const status = load === undefined ? hits : wholePercent(load);
+    const demand = interval ? undefined : mean?.demand;
+    const utilisation = load === undefined ? '' : wholePercent(load);
+    const needed = demand === undefined ? '' : formatPercent(demand);
+    const status = needed || utilisation || hits;
+    const statusInWords =
+      (needed && `needs ${needed} of its capacity`) || (utilisation && `${utilisation} utilisation`);
     const backlog = queued > 0 ? `${rounded(queued)} queued` : '';
     const isBottleneck = run?.gives?.part === id;
     const notes = [
@@ -224,7 +248,7 @@ export function annotate(
       isBottleneck && blameLabel(run),
       isOwn?.(component) && 'your code',
     ].filter(Boolean);
-    const facts = [detail, backlog, ...notes, load === undefined ? status : `${status} utilisation`];
+    const facts = [detail, backlog, ...notes, statusInWords || hits];
     return {
       ...placed,
       kind,
@@ -254,7 +278,7 @@ export function annotate(
     ]);
     return {
       ...connection,
-      lines: labelLines(calls, rateOf).filter(Boolean),
+      lines: labelLines(calls, drawing.flow, rateOf).filter(Boolean),
       description: [description, ...facts].filter(Boolean).join(', '),
     };
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { boxSize, place, placeBetween } from './placement.ts';
+import { aligned, boxSize, place, placeBetween } from './placement.ts';
 
-const boxes = ['a', 'b', 'c'].map((id) => ({ id, ...boxSize(id) }));
+const boxes = ['a', 'b', 'c'].map((id) => ({ id, ...boxSize('service', id) }));
 const arrows = ['b', 'c'].map((to) => ({ id: 'a', to, lines: ['on read'] }));
 
 test('chosen positions are kept, and a new component goes beside its caller without covering another', () => {
@@ -11,7 +11,7 @@ test('chosen positions are kept, and a new component goes beside its caller with
     { x: 216, y: 0 },
   ]);
   expect(c?.x).toBe(264);
-  expect(c?.y).toBeGreaterThan(boxSize('b').height);
+  expect(c?.y).toBeGreaterThan(boxSize('service', 'b').height);
 });
 
 test('an inserted component moves what is downstream only if there is no room', () => {
@@ -22,8 +22,18 @@ test('an inserted component moves what is downstream only if there is no room', 
   });
   expect(placeBetween({ a: [0, 0], b: [0, 100], c: [200, 200] }, 'new', 'a', 'b')).toEqual({
     a: [0, 0],
-    new: [0, 136],
-    b: [0, 272],
-    c: [200, 372],
+    new: [0, 104],
+    b: [0, 208],
+    c: [200, 308],
   });
+});
+
+test('from top to bottom, new components form a row below their caller', () => {
+  const [, b, c] = place(boxes, arrows, 'TB', { a: [0, 0] }).components;
+  expect(b).toMatchObject({ x: 0, y: 104 });
+  expect(c).toMatchObject({ x: 208, y: 104 });
+});
+
+test('a centre is lined up only with one that it nearly matches', () => {
+  expect(aligned([104, 220], [[100, 200]])).toEqual([100, 220]);
 });

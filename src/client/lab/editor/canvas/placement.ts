@@ -1,3 +1,5 @@
+import type { ComponentKind } from '../../../../lab/model/components.ts';
+import { hasCores, isProxy } from '../../../../lab/model/kinds.ts';
 import type { Position, Positions } from '../sheet/sheet-link.ts';
 import { layOutGraph, type Point, type Size } from '../../diagram/graph-layout.ts';
 
@@ -11,21 +13,21 @@ export interface Route {
 }
 
 /** Text widths are estimated, so that a layout is the same before and after the fonts load. */
-export const boxSize = (title: string, names: readonly string[] = []): Size => ({
-  width: Math.max(
-    128,
-    8 * Math.ceil((42 + 1.27 * textWidth(title)) / 8),
-    ...names.map(({ length }) => 20 + 7.2 * length),
-  ),
-  height: 56 + lineHeight * names.length,
-});
+export function boxSize(kind: ComponentKind, title: string, names: readonly string[] = []): Size {
+  const titleWidth = 8 * Math.ceil((42 + 1.18 * textWidth(title)) / 8);
+  const rateWidth = hasCores(kind) ? 0 : 56;
+  const width = Math.max(128, titleWidth, ...names.map((name) => 22 + textWidth(name) + rateWidth));
+  if (hasCores(kind)) return { width, height: 56 + lineHeight * names.length };
+  // A proxy has only its title: its rate is on its arrows. The others have one more line.
+  return { width, height: isProxy(kind) ? 34 : 48 };
+}
 
 /** An estimate in px, at the size of a label. Capitals are wider than other letters, and ideographs wider still. */
 const textWidth = (text: string): number =>
-  5.9 * text.length +
-  2 * text.replace(/\P{Lu}/gu, '').length +
-  3.5 * text.replace(/[^mw@%]/gi, '').length +
-  8 * text.replace(/[^\u2e80-\uffff]/g, '').length;
+  6.35 * text.length +
+  2.15 * text.replace(/\P{Lu}/gu, '').length +
+  3.75 * text.replace(/[^mw@%]/gi, '').length +
+  8.6 * text.replace(/[^\u2e80-\uffff]/g, '').length;
 
 /** Fills lines of at most `width` px with words. A longer word has a line of its own. */
 export function wrap(words: readonly string[], width: number, separator = ' '): string[] {
@@ -39,7 +41,7 @@ export const lineHeight = 15;
 
 export const labelSize = (lines: readonly string[]): Size => ({
   width: Math.round(4 + Math.max(0, ...lines.map(textWidth))),
-  height: 4 + lineHeight * lines.length,
+  height: 2 + lineHeight * lines.length,
 });
 
 /** The first of some centres at which a label covers nothing that is `taken`. */
@@ -57,7 +59,7 @@ export const firstClear = <P extends Point>(
   );
 
 /** The distance between the centres of neighbouring boxes, with room for a label. */
-const pitch = [264, 136] as const;
+const pitch = [264, 104] as const;
 
 interface Box extends Size {
   id: string;
@@ -71,7 +73,7 @@ interface Arrow {
 
 /**
  * Gives every box a centre and every arrow a route. Boxes keep their `chosen` positions, and one that has none is
- * put beside its caller. Without `chosen`, the layout is automatic.
+ * put after its caller. Without `chosen`, the layout is automatic.
  */
 export function place<B extends Box, A extends Arrow>(
   boxes: readonly B[],
@@ -85,7 +87,7 @@ export function place<B extends Box, A extends Arrow>(
     rankdir: flow,
     nodesep: flow === 'LR' ? 34 : 16,
     edgesep: 14,
-    ranksep: flow === 'LR' ? 44 : 34,
+    ranksep: flow === 'LR' ? 44 : 26,
   });
   const automatic = (id: string): Position => [
     Math.round(graph.centreOf(id).x),
@@ -99,10 +101,10 @@ export function place<B extends Box, A extends Arrow>(
   }
   for (const { id } of boxes.filter((box) => !centres.has(box.id))) {
     const caller = centres.get(arrows.find(({ to }) => to === id)?.id ?? '');
-    centres.set(
-      id,
-      freePosition(caller ? [caller[0] + pitch[0], caller[1]] : automatic(id), [...centres.values()]),
-    );
+    const [dx, dy] = flow === 'LR' ? [pitch[0], 0] : [0, pitch[1]];
+    const wanted: Position = caller ? [caller[0] + dx, caller[1] + dy] : automatic(id);
+    const findFree = flow === 'LR' ? freePosition : freePositionInRow;
+    centres.set(id, findFree(wanted, [...centres.values()]));
   }
   const isUnmoved = (id: string): boolean => String(centres.get(id)) === String(automatic(id));
   return {
@@ -139,6 +141,23 @@ const freePosition = ([x, y]: Position, taken: readonly Position[]): Position =>
   x,
   y + clearance([[x, y]], taken),
 ];
+
+function freePositionInRow([x, y]: Position, taken: readonly Position[], distance = 0): Position {
+  const candidates: Position[] = [
+    [x + distance, y],
+    [x - distance, y],
+  ];
+  return candidates.find((at) => hasRoom(at, taken)) ?? freePositionInRow([x, y], taken, distance + 104);
+}
+
+export const hasRoom = (at: Position, taken: readonly Position[]): boolean => clearance([at], taken) === 0;
+
+/** Lines a centre up with that of another box, if it misses it by only a few px. */
+export function aligned(at: Position, others: readonly Position[]): Position {
+  const along = (axis: 0 | 1): number =>
+    others.map((other) => other[axis]).find((value) => Math.abs(value - at[axis]) <= 6) ?? at[axis];
+  return [along(0), along(1)];
+}
 
 /** Notes that have no chosen position form a column below the components. */
 export function placeNotes<N extends Box>(

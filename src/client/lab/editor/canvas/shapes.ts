@@ -1,4 +1,5 @@
 import { dia, type anchors, type connectors } from '@joint/core';
+import { hasCores, isProxy, kinds } from '../../../../lab/model/kinds.ts';
 import { kindIcons } from '../icons.ts';
 import type { DrawnComponent, DrawnConnection, DrawnNote } from './drawing.ts';
 import { labelSize, lineHeight, type Flow } from './placement.ts';
@@ -31,21 +32,30 @@ export const createBox = (id: string): dia.Element =>
   });
 
 export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.Selectors {
-  const { width, height, load, backlog } = component;
+  const { kind, width, height, load, backlog } = component;
+  const lastLine = hasCores(kind) ? height - 15 : 39;
+  const isBesideName = !hasCores(kind) && component.names.length > 0;
+  const detail = isBesideName
+    ? { x: width - padding, textAnchor: 'end' }
+    : { x: padding, textAnchor: 'start' };
   const shownIf = (isShown: unknown) => ({ display: isShown ? 'inline' : 'none' });
   const bar = { x: padding, y: height - 11, height: 4, rx: 2, ...shownIf(load !== undefined) };
   const barWidth = width - 2 * padding;
-  const badgeWidth = 12 + 6.2 * backlog.length;
-  const [cx, cy] = flow === 'LR' ? [width, height / 2] : [width / 2, height];
+  const badgeWidth = 12 + 6.8 * backlog.length;
+  // From top to bottom, the space below a box belongs to the labels.
+  const [cx, cy] = [width, flow === 'LR' ? height / 2 : 17];
   // The badge and the note stay clear of the arrows.
-  const badgeX = flow === 'LR' ? width - badgeWidth - 4 : cx + 10;
+  const badgeX = flow === 'LR' ? width - badgeWidth - 4 : width / 2 + 30;
   const note =
-    flow === 'LR' ? { x: 0, y: height + 19, textAnchor: 'start' } : { x: cx - 10, y: -8, textAnchor: 'end' };
+    flow === 'LR'
+      ? { x: 0, y: height + 19, textAnchor: 'start' }
+      : { x: width / 2 - 30, y: -8, textAnchor: 'end' };
   return {
     root: {
       role: 'button',
       'aria-label': component.description,
       'data-bottleneck': component.isBottleneck,
+      'data-caller': kinds[kind].callees.length > 0,
       'data-down': component.isDown,
       'data-unreached': component.isUnreached,
     },
@@ -55,8 +65,8 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
     symbol: { d: kindIcons[component.kind], transform: `translate(${String(padding)} 9)` },
     title: { x: padding + 22, y: 22, text: component.title },
     names: { x: padding, y: 39, lineHeight, text: component.names.map((name) => `${name} `).join('\n') },
-    detail: { x: padding, y: height - 15, text: component.detail },
-    status: { x: width - padding, y: height - 15, text: component.status },
+    detail: { ...detail, y: lastLine, text: isProxy(kind) ? '' : component.detail },
+    status: { x: width - padding, y: lastLine, text: component.status },
     track: { ...bar, width: barWidth },
     load: { ...bar, width: barWidth * Math.min(1, load ?? 0) },
     badge: { x: badgeX, y: -11, width: badgeWidth, height: 17, rx: 8.5, ...shownIf(backlog) },
@@ -95,16 +105,22 @@ export const createArrow = (id?: string): dia.Link =>
     },
   });
 
-/** A call's first line, with its number and rate, is darker than its settings. */
+/** A call's number and rate are darker than its settings. */
 export function arrowLabels({ lines }: DrawnConnection, position: dia.Link.LabelPosition): dia.Link.Label[] {
   if (lines.length === 0) return [];
   const { width, height } = labelSize(lines);
-  const texts = lines.map((line, index) => ({
-    ...part('text', /^\(\d|\/s$/.test(line) ? 'rate' : 'label'),
-    selector: `line${String(index)}`,
-    attributes: { y: lineHeight * (index + 1) - height / 2 - 1 },
-    textContent: ` ${line} `,
-  }));
+  const texts = lines.map((line, index) => {
+    const [head = ''] = /^(\(\d+\) ?)?(.+\/s)?/.exec(line) ?? [];
+    return {
+      tagName: 'text',
+      className: 'de-label',
+      attributes: { y: lineHeight * (index + 1) - height / 2 - 2 },
+      children: [
+        { tagName: 'tspan', className: 'de-rate', textContent: ` ${head}` },
+        { tagName: 'tspan', textContent: `${line.slice(head.length)} ` },
+      ],
+    };
+  });
   const plate = { x: -width / 2, y: -height / 2, width, height, rx: 3 };
   return [{ position, markup: [part('rect', 'plate'), ...texts], attrs: { plate } }];
 }

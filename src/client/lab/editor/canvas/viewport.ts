@@ -3,11 +3,9 @@ import type { dia, g } from '@joint/core';
 const minScale = 0.2;
 const maxScale = 2.5;
 /** Fitting never enlarges the diagram beyond this. */
-const maxFitScale = 1.15;
+const maxFitScale = 1.05;
 /** On a phone, the diagram is shown at no less than this scale, even if it then does not fit. */
 const legibleScale = 0.9;
-/** The room for the message and the zoom buttons, in px. */
-const footerHeight = 26;
 
 export interface Viewport {
   /** Shows the diagram, and keeps doing so until the learner pans, zooms or places a component. */
@@ -16,7 +14,7 @@ export interface Viewport {
   showAll: () => void;
   /** Fits again after the diagram or the window has changed, unless the learner has chosen the view. */
   refit: () => void;
-  /** Keeps the current view for as long as the whole diagram is in it. */
+  /** Keeps the scale for as long as the whole diagram fits, and pans no further than is needed to show it. */
   hold: () => void;
   zoom: (factor: number) => void;
   /** Pans until an area of the diagram is visible. */
@@ -46,20 +44,27 @@ export function createViewport(
 ): Viewport {
   let mode: 'fit' | 'all' | 'hold' | 'free' = 'fit';
   const fitAll = (): void => {
+    // At the top, a diagram grows downwards without moving.
+    const isTopDown = paper.model.get('flow') === 'TB';
     paper.transformToFitContent({
-      contentArea: contentOf(paper)?.inflate(8, 20),
-      padding: { top: 4, right: 8, bottom: footerHeight, left: 8 },
+      contentArea: contentOf(paper)?.inflate(4),
+      padding: 8,
       minScale,
       maxScale: maxFitScale,
       horizontalAlign: 'middle',
-      verticalAlign: 'middle',
+      verticalAlign: isTopDown ? 'top' : 'middle',
     });
   };
   const refit = (): void => {
     const { clientWidth, clientHeight } = paper.el;
     if (mode === 'free' || clientWidth === 0) return;
     const content = contentOf(paper);
-    if (mode === 'hold' && content && paper.getArea().containsRect(content)) return;
+    const room = paper.getArea();
+    if (mode === 'hold' && content && content.width <= room.width && content.height <= room.height) {
+      reveal(content, 0);
+      mode = 'hold';
+      return;
+    }
     fitAll();
     if (mode === 'hold') mode = 'fit';
     const isNarrow = matchMedia('(width < 56rem)').matches;
@@ -70,15 +75,22 @@ export function createViewport(
         .center() ?? content.center();
     const { x, y, width, height } = content.inflate(12, 16);
     paper.scale(legibleScale);
-    paper.translate(
-      offset(centre.x, x, width, clientWidth),
-      offset(centre.y, y, height, clientHeight - footerHeight),
-    );
+    paper.translate(offset(centre.x, x, width, clientWidth), offset(centre.y, y, height, clientHeight));
   };
   const pan = (dx: number, dy: number): void => {
     const { tx, ty } = paper.translate();
     mode = 'free';
     paper.translate(tx + dx, ty + dy);
+  };
+  const reveal = (area: dia.BBox, margin = 16): void => {
+    const { x, y, width, height } = paper.localToPaperRect(area);
+    const overflow = (start: number, size: number, room: number): number => {
+      if (start < 0) return margin - start;
+      return start + size > room ? room - margin - start - size : 0;
+    };
+    const dx = overflow(x, width, paper.el.clientWidth);
+    const dy = overflow(y, height, paper.el.clientHeight);
+    if (dx !== 0 || dy !== 0) pan(dx, dy);
   };
   const zoom = (factor: number, at: dia.Point = paper.getArea().center()): void => {
     mode = 'free';
@@ -121,7 +133,12 @@ export function createViewport(
   };
   for (const type of ['touchstart', 'touchmove', 'touchend'] as const)
     paper.el.addEventListener(type, onTouch, { signal, passive: true });
-  const observer = new ResizeObserver(refit);
+  let lastWidth = 0;
+  const observer = new ResizeObserver(() => {
+    if (mode === 'hold' && paper.el.clientWidth !== lastWidth) mode = 'fit';
+    lastWidth = paper.el.clientWidth;
+    refit();
+  });
   observer.observe(paper.el);
   signal.addEventListener('abort', () => observer.disconnect());
 
@@ -137,16 +154,9 @@ export function createViewport(
     refit,
     isPan,
     hold: () => {
-      mode = mode === 'free' ? mode : 'hold';
+      if (mode === 'fit' || mode === 'all') mode = 'hold';
     },
     zoom,
-    reveal: (area) => {
-      const { x, y, width, height } = paper.localToPaperRect(area);
-      const overflow = (start: number, size: number, room: number): number =>
-        start < 0 ? 16 - start : start + size > room ? room - 16 - start - size : 0;
-      const dx = overflow(x, width, paper.el.clientWidth);
-      const dy = overflow(y, height, paper.el.clientHeight);
-      if (dx !== 0 || dy !== 0) pan(dx, dy);
-    },
+    reveal,
   };
 }
