@@ -1,6 +1,14 @@
 import { expect, test, type Page } from '@playwright/test';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
-import { component, connection, drag, middleOf, openEditor, paletteItem } from '../support/design-editor.ts';
+import {
+  component,
+  connection,
+  drag,
+  middleOf,
+  openEditor,
+  paletteItem,
+  showTab,
+} from '../support/design-editor.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -73,6 +81,7 @@ test('the tallest reference design is legible, and plain JavaScript shows only i
       texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0)),
     );
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
+  await showTab(page, 'Code');
   await expect(page.locator('.code-problem')).toHaveText("Line 6: Object is possibly 'undefined'.");
 });
 

@@ -11,9 +11,11 @@ import {
   openEditor,
   paletteItem,
   setField,
+  showTab,
 } from '../support/design-editor.ts';
 
-const verdict = (page: Page) => page.getByRole('region', { name: 'Result' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'Status' });
+const results = (page: Page) => page.getByRole('tabpanel', { name: 'Results' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const message = (page: Page) => page.locator('.de-message');
 
@@ -120,8 +122,9 @@ test('an unfinished design is saved with its positions, and a link does not over
   page,
 }) => {
   await openEditor(page);
+  await showTab(page, 'Results');
   await button(page, 'Find the limit').click();
-  await expect(verdict(page)).toContainText(
+  await expect(results(page)).toContainText(
     /The limit is about ×[\d.]+, or [\d,]+ requests per second, set by Service\./,
   );
   const service = await middleOf(component(page, 'Service'));
@@ -144,7 +147,8 @@ test('an unfinished design is saved with its positions, and a link does not over
   await drag(component(page, 'Rate limiter'), connection(page, 'Clients', 'Service'));
   await expect(message(page)).toHaveText('It is called by Clients and calls Service.');
   await expect(verdict(page)).toContainText('The objective is met.');
-  await expect(verdict(page)).not.toContainText('The limit is');
+  await showTab(page, 'Results');
+  await expect(results(page)).not.toContainText('The limit is');
 });
 
 test('a group is selected, copied, moved and removed, and names and notes are written in place', async ({
@@ -223,7 +227,8 @@ test.describe('on a phone', () => {
     await page.getByRole('tab', { name: 'Design' }).tap();
     await button(page, 'Add an incident').tap();
     await page.getByRole('combobox', { name: 'fault' }).selectOption('network partition');
-    await page.getByRole('tab', { name: 'Analysis' }).tap();
+    await page.getByRole('tab', { name: 'Results' }).tap();
+    await results(page).locator('summary', { hasText: 'Traces' }).tap();
     await expect(page.getByRole('list', { name: 'Events' })).toContainText(/Service.* unreachable/);
     await expect(
       page.getByRole('heading', { name: 'Where failed requests spent their time' }),

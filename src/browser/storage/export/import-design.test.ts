@@ -10,7 +10,8 @@ const design = (fields: object): string => JSON.stringify({ challenge: 'blog', p
 
 it('replaces even a newer design, and keeps that one in the history', async () => {
   const storage = browser();
-  const [mine, theirs] = [design({ title: 'Mine' }), design({ title: 'Theirs' })];
+  const mine = design({ title: 'Mine' });
+  const theirs = design({ title: 'Theirs' });
   await importDesign(mine, [blog], storage, new Date(2_000));
   expect(await importDesign(theirs, [blog], storage, new Date(1_000))).toBe(blog);
   expect(await storage.store.readAll()).toMatchObject({

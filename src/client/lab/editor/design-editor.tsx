@@ -186,7 +186,12 @@ export function DesignEditor(props: DesignEditorProps) {
           <Palette
             disabled={!paper || props.isLoading === true}
             items={[...palette, 'note']}
-            onAdd={(item) => (item === 'note' ? startWriting() : editing.add(item))}
+            onAdd={(item, isByPointer) => {
+              // The next key, such as Delete or F2, is meant for the new component.
+              if (isByPointer) paper?.focus();
+              if (item === 'note') startWriting();
+              else editing.add(item);
+            }}
             onDrag={(at) => paper?.aim(at)}
             onDrop={(item, at) => {
               const target = paper?.aim(at);

@@ -17,7 +17,7 @@ type Item = PaletteItem | 'note';
 interface PaletteProps {
   items: readonly Item[];
   disabled: boolean;
-  onAdd: (item: Item) => void;
+  onAdd: (item: Item, isByPointer: boolean) => void;
   /** Called while an item is dragged, and with undefined when the drag ends. */
   onDrag: (at: ClientPoint | undefined) => void;
   onDrop: (item: Item, at: ClientPoint) => void;
@@ -70,7 +70,7 @@ export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps
           onKeyDown={({ key }) => key === 'Escape' && endDrag()}
           // A drag ends with a click too. A click from the keyboard has no `detail`.
           // An item that is used up is still passed on, so that the editor says why it cannot be added.
-          onClick={({ detail }) => !disabled && (detail === 0 || !wasDrag.current) && onAdd(item)}
+          onClick={({ detail }) => !disabled && (detail === 0 || !wasDrag.current) && onAdd(item, detail > 0)}
         >
           <Icon path={iconOf(item)} />
           {nameOf(item)}

@@ -16,7 +16,7 @@ export interface Route {
 export function boxSize(kind: ComponentKind, title: string, names: readonly string[] = []): Size {
   const titleWidth = 8 * Math.ceil((42 + 1.18 * textWidth(title)) / 8);
   const rateWidth = hasCores(kind) ? 0 : 56;
-  const width = Math.max(128, titleWidth, ...names.map((name) => 22 + textWidth(name) + rateWidth));
+  const width = Math.max(144, titleWidth, ...names.map((name) => 22 + textWidth(name) + rateWidth));
   if (hasCores(kind)) return { width, height: 56 + lineHeight * names.length };
   // A proxy has only its title: its rate is on its arrows. The others have one more line.
   return { width, height: isProxy(kind) ? 34 : 48 };
@@ -87,7 +87,7 @@ export function place<B extends Box, A extends Arrow>(
     rankdir: flow,
     nodesep: flow === 'LR' ? 34 : 16,
     edgesep: 14,
-    ranksep: flow === 'LR' ? 44 : 26,
+    ranksep: flow === 'LR' ? 44 : 22,
   });
   const automatic = (id: string): Position => [
     Math.round(graph.centreOf(id).x),

@@ -22,7 +22,7 @@ export const createBox = (id: string): dia.Element =>
       ...['ring', 'stack', 'box', 'track', 'load', 'badge'].map((name) => part('rect', name)),
       part('path', 'symbol'),
       // In the order of the accessible name, which must contain the visible text.
-      ...['title', 'names', 'detail', 'backlog', 'note', 'status'].flatMap((name) => [
+      ...['title', 'identifiers', 'detail', 'backlog', 'note', 'status'].flatMap((name) => [
         part('text', name),
         ' ',
       ]),
@@ -43,7 +43,8 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
   const barWidth = width - 2 * padding;
   const badgeWidth = 12 + 6.8 * backlog.length;
   // From top to bottom, the space below a box belongs to the labels.
-  const [cx, cy] = [width, flow === 'LR' ? height / 2 : 17];
+  const cx = width;
+  const cy = flow === 'LR' ? height / 2 : 17;
   // The badge and the note stay clear of the arrows.
   const badgeX = flow === 'LR' ? width - badgeWidth - 4 : width / 2 + 30;
   const note =
@@ -64,7 +65,12 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
     box: { width, height, rx: 5 },
     symbol: { d: kindIcons[component.kind], transform: `translate(${String(padding)} 9)` },
     title: { x: padding + 22, y: 22, text: component.title },
-    names: { x: padding, y: 39, lineHeight, text: component.names.map((name) => `${name} `).join('\n') },
+    identifiers: {
+      x: padding,
+      y: 39,
+      lineHeight,
+      text: component.names.map((name) => `${name} `).join('\n'),
+    },
     detail: { ...detail, y: lastLine, text: isProxy(kind) ? '' : component.detail },
     status: { x: width - padding, y: lastLine, text: component.status },
     track: { ...bar, width: barWidth },

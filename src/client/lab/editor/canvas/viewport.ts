@@ -48,7 +48,7 @@ export function createViewport(
     const isTopDown = paper.model.get('flow') === 'TB';
     paper.transformToFitContent({
       contentArea: contentOf(paper)?.inflate(4),
-      padding: 8,
+      padding: 6,
       minScale,
       maxScale: maxFitScale,
       horizontalAlign: 'middle',

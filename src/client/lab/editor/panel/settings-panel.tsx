@@ -32,7 +32,7 @@ export function SettingsPanel({ editing, result, formatCost, onWrite }: Settings
   const { design, selection, group, restriction, isEditable } = editing;
   const component = selection && design.parts[selection.id];
   const { id = group[0], to } = selection ?? {};
-  if (id === undefined) return <Introduction isEditable={isEditable} />;
+  if (id === undefined) return null;
   const measured = result?.parts[id];
   const rows =
     component && to === undefined && measured ? componentRows(component, measured, formatCost) : [];
@@ -101,37 +101,5 @@ function ComponentFields({ editing, id, component }: { editing: Editing; id: str
         <OperationList editing={editing} id={id} clients={component} />
       )}
     </>
-  );
-}
-
-export function Introduction({ isEditable }: { isEditable: boolean }) {
-  return (
-    <div class="de-form de-introduction">
-      <h2 tabIndex={-1}>Using the editor</h2>
-      <p>Select a component or a connection to see its settings.</p>
-      {isEditable && (
-        <dl>
-          <dt>Add a component</dt>
-          <dd>Drag it from the palette onto its caller, or press it to add it to the selection.</dd>
-          <dt>Insert a component</dt>
-          <dd>Drop it onto a connection.</dd>
-          <dt>Connect two components</dt>
-          <dd>Select the caller, and drag its + handle to the callee.</dd>
-          <dt>Select several</dt>
-          <dd>Drag across the background, or Shift-click. Then move, copy, duplicate or remove them.</dd>
-          <dt>Rename, or write a note</dt>
-          <dd>Double-click a component, or the background. Notes are not part of a run or a verdict.</dd>
-          <dt>Move the view</dt>
-          <dd>Scroll, or drag with a finger or while you hold Space. Pinch to zoom.</dd>
-          <dt>Read a connection</dt>
-          <dd>It shows each call’s number in the order, its rate with retries, and its settings.</dd>
-          <dt>Use the keyboard</dt>
-          <dd>
-            In the diagram, the arrow keys select, Enter opens the settings, and Esc returns. ? lists all
-            keys.
-          </dd>
-        </dl>
-      )}
-    </div>
   );
 }
