@@ -60,9 +60,9 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   const steps = testList(page).getByRole('listbox', { name: 'What happened' });
   const currentStep = steps.getByRole('option', { selected: true });
   await expect(verdictTitle(page)).toBeFocused();
-  await expect(testList(page).getByText('Broken invariant')).toBeInViewport();
+  await expect(testList(page).locator('.story-title')).toBeInViewport();
   await expect(steps).toContainText(/db\.pastes\.insert.*view\(.*null/);
-  await expect(currentStep).toContainText('decisive');
+  await expect(currentStep).toContainText('key step');
   await expect(currentStep).toBeInViewport({ ratio: 0.99 });
   expect(await axeViolations(page)).toEqual([]);
 

@@ -140,6 +140,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
         test={test}
         component={selection?.to ?? selection?.id}
         isOutdated={!reference && !isSubmitted}
+        showsReference={reference !== undefined}
         onStep={onStep}
         onBrief={() => openTask(panes)}
         onInvestigate={onInvestigate}

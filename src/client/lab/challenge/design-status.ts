@@ -27,7 +27,7 @@ export function hasBudget({ handlers }: Challenge, passed: number): boolean {
 
 /** The cost against the budget. Without a `measured` cost at the normal load, only that of the machines is known. */
 export function describeSpending(
-  { budget, prices }: Challenge,
+  { budget, prices }: Pick<Challenge, 'budget' | 'prices'>,
   design: Design,
   measured: number | undefined,
 ): string {

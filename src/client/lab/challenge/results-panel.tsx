@@ -13,6 +13,7 @@ interface ResultsPanelProps extends Omit<TestListProps, 'challenge'> {
   page: ChallengePage;
   /** Whether the design has changed since it was submitted. */
   isOutdated: boolean;
+  showsReference: boolean;
   onBrief: () => void;
   onInvestigate: (() => void) | undefined;
 }
@@ -31,7 +32,7 @@ export function ResultsPanel(props: ResultsPanelProps) {
       <h2 id="verdict-title" class={isPass ? 'is-passed' : ''} tabIndex={-1} aria-live="polite">
         {kind === 'solved' && page.isCodeOnly ? 'Solved' : outcome.heading}
       </h2>
-      {kind === 'none' && <p>Submit runs {test.isLive ? 'all the' : 'the'} tests.</p>}
+      {kind === 'none' && <p>Submit runs all the tests.</p>}
       {kind === 'running' && submission && <Progress {...submission} />}
       {kind === 'solved' && <NextStepLink steps={page.next} />}
       {kind === 'advanced' && stage && (
@@ -51,6 +52,9 @@ export function ResultsPanel(props: ResultsPanelProps) {
           You have changed the design since you submitted it.
           {test.isLive && ` Only “${test.scenario.title}” has run again.`}
         </p>
+      )}
+      {props.showsReference && test.isLive && (
+        <p class="soft">“{test.scenario.title}” has run with the reference design.</p>
       )}
       {[...problems].map((text) => (
         <p key={text} class="is-failed">

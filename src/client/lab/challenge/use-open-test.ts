@@ -71,7 +71,8 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
   useLayoutEffect(() => setMoment(undefined), [scenario.id, isExpanded, submission?.verdict]);
 
   const judged = submission?.finished.find(({ id }) => id === scenario.id);
-  const isLive = !hasHandlers && !(isSubmitted && judged);
+  const isCovered = isSubmitted && (judged !== undefined || outcome.kind === 'running');
+  const isLive = !hasHandlers && !isCovered;
   const tested = isLive || !submission ? sheet : submission.sheet;
   const config = useMemo(() => {
     const { design } = tested === sheet ? inspection : inspectSheet(withPhysics(challenge, tested));

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { showShortcutHelp } from '../../reader/shortcuts.ts';
 import { downloadFile } from '../../../browser/storage/export/download.ts';
+import { siteUrl } from '../../../domain/site/url.ts';
 import type { DiagramPaper } from './canvas/diagram-paper.ts';
 import { IconButton, Menu } from './controls.tsx';
 import type { Editing } from './editing.ts';
@@ -66,6 +67,7 @@ export function Toolbar(props: ToolbarProps) {
             ...(props.menu ?? []),
             { label: 'Export as SVG', run: exportSvg },
             { label: 'Keyboard shortcuts…', run: showShortcutHelp },
+            { label: 'Help', run: () => void open(siteUrl('/guide/design-page/'), '_blank', 'noopener') },
           ]}
         />
         {props.actions}

@@ -34,7 +34,7 @@ export function HandlerReport(props: HandlerReportProps) {
   const hasTraffic = result.moments.length > 0;
   return (
     <div class="run-report">
-      {deciding && <Trace {...props} story={deciding} />}
+      {deciding && <Trace key={deciding.title} {...props} story={deciding} />}
       <Cause result={result}>{advice && <p>{message(advice.text, advice.line)}</p>}</Cause>
       {search && <p class="soft">{describeSearch(search)}</p>}
       {hasTraffic && result.met && <MainMetrics result={result} />}
@@ -74,7 +74,12 @@ function Trace({ challenge, result, story, onStep }: HandlerReportProps & { stor
     onStep(line);
     return () => onStep(undefined);
   }, [position]);
-  if (story.steps.length === 0) return <p class="run-cause">{message(story.title, story.line)}</p>;
+  if (story.steps.length === 0)
+    return (
+      <p class="run-cause">
+        {story.cause && message(story.cause.text, story.cause.line)} {message(story.title, story.line)}
+      </p>
+    );
   return (
     <StoryPanel
       challenge={challenge}

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { checkDesign } from '../../../lab/index.ts';
+import { describeSpending } from './design-status.ts';
+
+const parts = {
+  users: { kind: 'clients', calls: [{ to: 'web' }] },
+  web: { kind: 'service', instances: 3, cores: 2 },
+};
+const design = checkDesign({ title: 'Shop', parts }, 'the shop');
+const rules = { budget: 200, prices: { service: 50 } };
+
+it('prices the machines at the challenge’s prices until the cost is measured', () => {
+  expect(describeSpending(rules, design, undefined)).toBe('$150 a month + usage · budget $200');
+});
+
+it('rounds a cost as the judge does before comparing it with the budget', () => {
+  expect(describeSpending(rules, design, 200.4)).toBe('$200 a month · budget $200');
+  expect(describeSpending(rules, design, 200.6)).toBe('$201 a month · over the budget of $200');
+});
