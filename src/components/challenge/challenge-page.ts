@@ -6,6 +6,7 @@ import { labKatas } from '../../loaders/bundles/lab-scene.ts';
 import { sealSuites } from '../../loaders/bundles/seal.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { judgeIdOf } from '../../loaders/challenges/judge-id.ts';
+import { editorHelpUrl } from './editor-help.ts';
 
 /** What the editor needs. `following` is offered to a learner whose track does not have this step. */
 export async function challengePage(
@@ -41,6 +42,7 @@ export async function challengePage(
     isCodeOnly: challenge.investigation === 'review' && !addsComponents,
     solutionUrl:
       challenge.assignment === 'open' ? undefined : siteUrl(`/challenges/${challenge.slug}/solution.json`),
+    helpUrl: editorHelpUrl(),
     katas: challenge.handlers ? [] : await labKatas(),
     next,
   };

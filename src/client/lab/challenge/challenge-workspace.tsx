@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { countStages } from '../../../domain/course/challenge.ts';
 import { dollars } from '../../../lab/challenge/describe.ts';
 import type { Reference } from '../../../lab/challenge/schema.ts';
@@ -127,7 +127,10 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
     panes.show('results');
     void submit(own, maxStages);
   };
-  useEffect(() => (isJudging ? document.getElementById('verdict-title')?.focus() : undefined), [isJudging]);
+  useLayoutEffect(
+    () => (isJudging ? document.getElementById('verdict-title')?.focus() : undefined),
+    [isJudging],
+  );
   useNextQuestion(maxStages, () => panes.show('brief'));
 
   const results = ({ selection }: Editing) => (
@@ -239,6 +242,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
           </div>
         }
         panes={panes}
+        helpUrl={page.helpUrl}
         layout="challenge"
         needsPanel={isJudging}
         onSettings={keepTaskInView}

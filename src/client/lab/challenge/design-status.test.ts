@@ -6,7 +6,7 @@ const parts = {
   users: { kind: 'clients', calls: [{ to: 'web' }] },
   web: { kind: 'service', instances: 3, cores: 2 },
 };
-const design = checkDesign({ title: 'Shop', parts }, 'the shop');
+const design = checkDesign({ parts }, 'the shop');
 const rules = { budget: 200, prices: { service: 50 } };
 
 it('prices the machines at the challenge’s prices until the cost is measured', () => {

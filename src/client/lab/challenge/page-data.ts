@@ -24,6 +24,7 @@ export interface ChallengePage {
   isCodeOnly: boolean;
   /** The address of the reference designs. Undefined while the challenge is an open assignment. */
   solutionUrl: string | undefined;
+  helpUrl: string | undefined;
   katas: readonly LabKata[];
   /** The first that applies is shown. */
   next: readonly NextStep[];

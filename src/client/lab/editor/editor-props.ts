@@ -55,6 +55,8 @@ export interface DesignEditorProps {
   actions?: ComponentChildren;
   /** Further entries of the toolbar's menu. */
   menu?: readonly MenuEntry[];
+  /** What _Help_ in that menu opens. */
+  helpUrl: string | undefined;
   /** Shown in the status bar. */
   notices?: ComponentChildren;
   /** The view `code`. A large window shows it beside the diagram. */

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { showShortcutHelp } from '../../reader/shortcuts.ts';
 import { downloadFile } from '../../../browser/storage/export/download.ts';
-import { siteUrl } from '../../../domain/site/url.ts';
 import type { DiagramPaper } from './canvas/diagram-paper.ts';
 import { IconButton, Menu } from './controls.tsx';
 import type { Editing } from './editing.ts';
@@ -10,7 +9,7 @@ import { useUndoKeys, type History } from './use-history.ts';
 
 interface ToolbarProps extends Pick<
   DesignEditorProps,
-  'sheet' | 'onChange' | 'heading' | 'menu' | 'actions'
+  'sheet' | 'onChange' | 'heading' | 'menu' | 'helpUrl' | 'actions'
 > {
   history: History;
   editing: Editing;
@@ -22,7 +21,7 @@ interface ToolbarProps extends Pick<
 
 /** The heading, and the commands that apply to the whole design. */
 export function Toolbar(props: ToolbarProps) {
-  const { sheet, onChange, history, editing, paper, showsDiagram } = props;
+  const { sheet, onChange, history, editing, paper, showsDiagram, helpUrl } = props;
   const { announce } = editing;
   const undo =
     onChange &&
@@ -67,7 +66,7 @@ export function Toolbar(props: ToolbarProps) {
             ...(props.menu ?? []),
             { label: 'Export as SVG', run: exportSvg },
             { label: 'Keyboard shortcuts…', run: showShortcutHelp },
-            { label: 'Help', run: () => void open(siteUrl('/guide/design-page/'), '_blank', 'noopener') },
+            ...(helpUrl ? [{ label: 'Help', run: () => void open(helpUrl, '_blank', 'noopener') }] : []),
           ]}
         />
         {props.actions}

@@ -8,6 +8,7 @@ import type { CallCost, HandlerStory } from '../../../lab/model/handler-findings
 import { Fold } from '../results/fold.tsx';
 import { formatMs, formatShare } from '../results/labels.ts';
 import { MetricsTable, type MetricRow } from '../results/metrics-table.tsx';
+import { Overloads } from '../results/overload.tsx';
 import { Findings, RunMetrics } from '../results/run-analysis.tsx';
 import { Cause, MainMetrics, type RunReportProps } from '../results/run-report.tsx';
 import { lineLink, message } from './findings.tsx';
@@ -34,6 +35,7 @@ export function HandlerReport(props: HandlerReportProps) {
   const hasTraffic = result.moments.length > 0;
   return (
     <div class="run-report">
+      <Overloads result={result} />
       {deciding && <Trace key={deciding.title} {...props} story={deciding} />}
       <Cause result={result}>{advice && <p>{message(advice.text, advice.line)}</p>}</Cause>
       {search && <p class="soft">{describeSearch(search)}</p>}

@@ -94,7 +94,7 @@ function seriesOf(kind: ComponentKind | undefined): Series[] {
   const arrivals: Series = { name: 'requests, /s', of: ({ perSecond }, id) => perSecond[id] };
   const errors: Series = { name: 'errors, /s', of: ({ failed }, id) => failed?.[id] };
   const cpu: Series = { name: 'mean CPU, %', of: ({ busy }, id) => busy[id], isShare: true };
-  const inUse: Series = { name: 'slots in use, %', of: ({ slots }, id) => slots?.[id], isShare: true };
+  const inUse: Series = { name: 'threads in use, %', of: ({ slots }, id) => slots?.[id], isShare: true };
   const backlog: Series = { name: 'backlog', of: ({ queue }, id) => queue[id] };
   if (kind === 'queue') return [arrivals, errors, cpu, { ...inUse, name: 'workers in use, %' }, backlog];
   return [

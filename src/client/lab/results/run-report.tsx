@@ -31,6 +31,7 @@ export function RunReport({ design, result, plots, hint }: RunReportProps) {
   );
   return (
     <div class="run-report">
+      <Overloads result={result} />
       <Cause result={result} />
       {hint && <Fold title="Hint">{hint}</Fold>}
       {result.moments.length > 0 && (
@@ -57,7 +58,7 @@ interface CauseProps {
   children?: ComponentChildren;
 }
 
-/** Why a run missed its objectives, and then which ones. */
+/** Why a run missed its objectives, unless `Overloads` says so, and then which ones. */
 export function Cause({ result, children }: CauseProps) {
   const missed = withoutStories(result);
   if (missed.length === 0) return null;
@@ -67,7 +68,6 @@ export function Cause({ result, children }: CauseProps) {
   const folded = symptoms.slice(maxSymptoms);
   return (
     <>
-      <Overloads result={result} />
       {!isOverloaded && (
         <>
           <p class="run-cause">

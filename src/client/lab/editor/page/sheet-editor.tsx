@@ -36,10 +36,11 @@ interface SheetEditorProps {
   katas: readonly LabKata[];
   /** The measurement of the empty sheet, computed at build time. */
   first: Measurement;
+  helpUrl: string | undefined;
 }
 
 /** The editor for the reader's own designs. It simulates the design after every change. */
-export function SheetEditor({ katas, first }: SheetEditorProps) {
+export function SheetEditor({ katas, first, helpUrl }: SheetEditorProps) {
   const state = useSheet(katas);
   const { widget } = state;
   const { load, sheet, incident, prices } = widget.state;
@@ -136,6 +137,7 @@ export function SheetEditor({ katas, first }: SheetEditorProps) {
         }
         layout="sheet"
         panes={panes}
+        helpUrl={helpUrl}
         tabs={[
           {
             id: 'design',
