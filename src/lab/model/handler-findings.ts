@@ -51,7 +51,7 @@ export interface StoryRequest {
 
 /** What led to a failure, as far as the run shows it. */
 export interface StoryCause {
-  /** One or two sentences, with code in backticks. */
+  /** Up to three sentences, with code in backticks. */
   text: string;
   /** Set if the run shows that this happened, but not that it did the harm. */
   isClue?: boolean;

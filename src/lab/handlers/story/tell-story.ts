@@ -156,21 +156,24 @@ function findSharedItems({ trails, links }: Contributors, faults: readonly Step[
 }
 
 function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
-  const { steps } = trail;
-  if (steps.length <= maxPlainSteps) return steps;
   const matters = (step: Step): boolean =>
     step.call === undefined ||
     step.relevance > relevance.none ||
     accessesOf(step).some((access) => shared.has(itemOf(step, access)));
+  // A job's loop mostly writes rows that have no part in the failure.
+  const loopLines = new Set(
+    trail.steps.filter((step) => trail.isJob && step.writes && matters(step)).map(({ line }) => line),
+  );
+  const steps = trail.steps.filter((step) => !step.writes || !loopLines.has(step.line) || matters(step));
   const between = steps.slice(keptAtEachEnd, -keptAtEachEnd).filter(matters).slice(-keptBetween);
   const ofClient = steps.filter(({ handler }) => handler === undefined);
   const shown = new Set([
     ...steps.slice(0, keptAtEachEnd),
-    ...between,
+    ...(steps.length <= maxPlainSteps ? steps : between),
     ...steps.slice(-keptAtEachEnd),
     ...ofClient,
   ]);
-  const hidden = steps.length - shown.size;
+  const hidden = trail.steps.length - shown.size;
   const last = trail.steps.findLast(({ handler }) => handler !== undefined);
   if (hidden === 0 || !last) return [...shown];
   const note = `has taken ${hidden} more ${hidden === 1 ? 'step' : 'steps'}, which are left out`;

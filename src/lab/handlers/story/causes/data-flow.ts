@@ -106,7 +106,7 @@ export function* findLastWriters(facts: Facts): Iterable<Finding> {
     const between = steps.filter(
       (step) => isBetween(step) && !belongsTo(step, [witness, ...write.step.causes]),
     );
-    const other = between.findLast(({ writes }) => writes) ?? between[0];
+    const other = between.findLast(({ writes }) => writes) ?? (witness.isRead ? between[0] : undefined);
     yield {
       step: other ?? (witness.isRead ? write.step : read.step),
       related: [write.step, read.step],
@@ -139,7 +139,7 @@ export function* findUnwrittenObjects({ seen, index, written }: Facts): Iterable
     related: [read.step],
     describe: (say) =>
       say.sentences(
-        `${say.actor(read.step)} asks for ${say.item(read)}, which nothing has ever written`,
+        `${say.actor(read.step)} asks for ${say.item(read)}, which nothing has written`,
         other && `before that, ${say.actor(other)} ${say.outcome(other)}`,
       ),
   };

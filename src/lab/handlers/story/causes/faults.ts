@@ -54,7 +54,7 @@ export function* findFaults({ faults, steps, nearby, index, witness }: Facts): I
     fault.attempt?.hasSucceeded === true ||
     !witness.ok ||
     [...callsBefore(fault), fault].some(hasEffect) ||
-    !retryOf(fault, nearby)[0]?.attempt?.hasSucceeded;
+    (steps.includes(fault) && !retryOf(fault, nearby)[0]?.attempt?.hasSucceeded);
   const candidates = isInjected ? faults : met.filter(isSuspect);
   for (const fault of candidates.filter(({ attempt }) => attempt).toReversed()) {
     if (fault.relevance === relevance.lost) continue;

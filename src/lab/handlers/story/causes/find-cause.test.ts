@@ -86,7 +86,7 @@ describe('background work', () => {
     });
     const play = writeAndWait({ id: 1, n: 1 }, { id: 1, n: 2 });
     const { text, opensOn } = await explain({}, { handlers, parts: withJob, play });
-    expect(text).toMatch(/^Cause: The job `queue`.* reads the row `rows 1`.*`n: 1 → 2`.*deletes that change/);
+    expect(text).toMatch(/^Cause: The `queue` job.* reads the row `rows 1`.*`n: 1 → 2`.*deletes that change/);
     expect(opensOn).toBe('db.rows.delete({ id: 1 })');
   });
 
@@ -100,6 +100,16 @@ describe('background work', () => {
     const { text, opensOn } = await explain(handlers, { parts: withJob, play });
     expect(text).toMatch(expected);
     expect(opensOn).toContain('db.rows.query');
+  });
+
+  test('of several queries, the one that almost matches is blamed', async () => {
+    const handlers: Handlers = {
+      async queue(_, { db }) {
+        for (const n of [7, { gt: 3 }, 8]) await db.rows.query({ n });
+      },
+    };
+    const { opensOn } = await explain(handlers, { parts: withJob, play: writeAndWait({ id: 1, n: 1 }) });
+    expect(opensOn).toBe('db.rows.query({ n: { gt: 3 } })');
   });
 
   test('a job drops the candidate that the message names', async () => {
@@ -127,7 +137,7 @@ describe('background work', () => {
     const handlers: Handlers = { queue: (_, { db }) => db.rows.delete({ id: 1 }) };
     const { text } = await explain(handlers, { parts: withJob, play: writeAndRead(250) });
     expect(text).toMatch(
-      /The job `queue` \(B\) deletes the row `rows 1`.*`read` \(C\) then does not find it/,
+      /The `queue` job \(B\) deletes the row `rows 1`.*`read` \(C\) then does not find it/,
     );
   });
 });

@@ -95,6 +95,7 @@ export function findCause(inquiry: Inquiry): Finding | undefined {
   let clue: Finding | undefined;
   for (const detect of detectors) {
     for (const finding of detect(facts)) {
+      if (finding.step.at > facts.until) continue;
       // The same requests have passed without the fault, so what was over before it is harmless.
       if (fault && stepsOf(finding).every(({ at }) => at < fault.at)) continue;
       if (!finding.isClue) return withFault(finding, facts);

@@ -47,22 +47,17 @@ export function* findSkippedRows(facts: Facts): Iterable<Finding> {
   const examined = new Set<string>();
   for (const step of [...ofWitness, ...queriesOfJobs(facts)]) {
     const rows = rowsAt(facts, step).filter(({ item }) => !examined.has(step.handler + item));
-    if (rows.length === 0) continue;
+    if (rows.every((row) => distanceTo(row, step) === Infinity)) continue;
     const found = new Set(step.attempt?.calls.flatMap(itemsReturned).map(({ item }) => item));
     // A read that returns some rows of the evidence probably leaves out the others on purpose.
     const isRead = ofWitness.includes(step);
     if (isRead && faults.length === 0 && rows.some(({ item }) => found.has(item))) continue;
+    const queries = step.attempt?.calls.filter(({ query }) => query) ?? [];
     for (const row of rows) {
-      const unmet = unmetConditions(step, row);
-      const [column] = unmet ?? [];
-      // A row with another key is not what the query is for.
-      const hasOtherKey = step.query?.filters.some(
-        (filter) =>
-          filter.in &&
-          unmet?.includes(filter.column) &&
-          (filter.in.size === 0 || filter.column in (row.key as object)),
-      );
-      if (!unmet || hasOtherKey) continue;
+      // Of several queries, the one that comes closest to the row is meant to find it.
+      const distance = distanceTo(row, step);
+      if (distance === Infinity || queries.some((other) => distanceTo(row, other) < distance)) continue;
+      const [column] = unmetConditions(step, row) ?? [];
       examined.add(step.handler + row.item);
       if (found.has(row.item)) continue;
       if (column === undefined) {
@@ -79,6 +74,17 @@ export function* findSkippedRows(facts: Facts): Iterable<Finding> {
       }
     }
   }
+}
+
+/** How far a row is from matching a query. A wrong value counts more than a missed range, and another key rules it out. */
+function distanceTo(row: ItemAccess, step: Step): number {
+  const unmet = unmetConditions(step, row);
+  if (!unmet) return Infinity;
+  const exact = step.query?.filters.filter((filter) => filter.in && unmet.includes(filter.column)) ?? [];
+  const isOtherKey = exact.some(
+    (filter) => filter.in?.size === 0 || valueIn(row.key, filter.column) !== undefined,
+  );
+  return isOtherKey ? Infinity : unmet.length + exact.length;
 }
 
 /** Each shard reads up to a query's limit, so not all that was read is returned. */

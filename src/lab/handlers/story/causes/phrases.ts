@@ -18,13 +18,13 @@ export class Phrases {
     this.#labelOf = labelOf;
   }
 
-  /** Such as "`hold` (A)" or "the job `queue` (B)". */
+  /** Such as "`hold` (A)" or "the `queue` job (B)". */
   actor(step: Step): string {
     const name = step.handler ?? step.causes[0]?.name;
     if (name === undefined) return code(step.component ?? '');
     const role = step.attempt?.role ?? 'service';
-    const article = role === 'service' ? '' : `the ${role} `;
-    return `${article}${code(name)} (${this.#labelOf(step)})`;
+    const noun = role === 'service' ? code(name) : `the ${code(name)} ${role}`;
+    return `${noun} (${this.#labelOf(step)})`;
   }
 
   /** Such as " in line 7", or nothing. */
