@@ -59,7 +59,8 @@ export function* explainOverload(
   // Too few workers hide the demand on what they call, and handlers that conflict on a row inflate it.
   const queues = first.filter(({ resource }) => resource === 'workers');
   const hasInstantDatabases =
-    result.handlers !== undefined && first.some(({ resource }) => resource === 'row');
+    result.handlers !== undefined &&
+    first.some(({ resource, part }) => resource === 'row' && !receivesBatches(design, part));
   const hidesDemand = queues.some(({ part }) => design.parts[part]?.calls.length);
   if (!hidesDemand && !hasInstantDatabases) return withOverloads(result, first, settings);
   const meter = yield { design: withEnoughWorkers(design, queues), hasInstantDatabases };
@@ -101,6 +102,12 @@ function wasSaturated({ parts, moments }: Result, id: string): boolean {
   return Math.max(network, ...peaks) >= highUtilisation || lockQueue + poolQueue > 1;
 }
 
+/** Batches shrink when nothing waits, so a run without limits overstates how often they write a row. */
+function receivesBatches({ parts }: Design, id: string): boolean {
+  const batching = Object.values(parts).filter((part) => part.kind === 'queue' && part.batch > 1);
+  return batching.some(({ calls }) => calls.some(({ to }) => to === id));
+}
+
 function withEnoughWorkers(design: Design, queues: readonly Overload[]): Design {
   const parts = { ...design.parts };
   for (const { part, sizes, demand } of queues) {
@@ -124,7 +131,9 @@ function findOverloads(meter: DemandMeter, result: Result, settings: Settings): 
     const heldMs = seriesOf(time, (interval) => heldUntil(interval + 1) - heldUntil(interval));
     const loads = loadsOf(usage, time, { ...settings, result, heldMs });
     const [scarcest] = loads.toSorted((a, b) => utilisationOf(b) - utilisationOf(a));
-    const row = config.kind === 'database' ? rowLoad(config, usage, time) : undefined;
+    const mayLackOnlyCores =
+      receivesBatches(settings.design, id) && (result.parts[id]?.busiest ?? 0) >= highUtilisation;
+    const row = config.kind === 'database' && !mayLackOnlyCores ? rowLoad(config, usage, time) : undefined;
     const limit = id === result.gives?.part ? tooHigh.blamed : tooHigh.other;
     const context = {
       name: displayName(settings.design, id),
