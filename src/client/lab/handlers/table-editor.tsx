@@ -105,7 +105,7 @@ function nameRow(what: string, name: string, taken: object, onName: (to?: string
 }
 
 const newRow = (what: string, example: string, add: Commit) => (
-  <div class="table-row is-new">{textField(`New ${what}`, '', `+ New ${what}: ${example}`, add)}</div>
+  <div class="table-row is-new">{textField(`New ${what}`, '', `+ New ${what}, e.g. ${example}`, add)}</div>
 );
 
 /** Text that `commit` rejects stays in the field, with the reason. */

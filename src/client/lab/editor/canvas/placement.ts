@@ -16,7 +16,7 @@ export interface Route {
 export function boxSize(kind: ComponentKind, title: string, names: readonly string[] = []): Size {
   const titleWidth = 8 * Math.ceil((42 + 1.18 * textWidth(title)) / 8);
   const rateWidth = hasCores(kind) ? 0 : 56;
-  const width = Math.max(144, titleWidth, ...names.map((name) => 22 + textWidth(name) + rateWidth));
+  const width = Math.max(140, titleWidth, ...names.map((name) => 22 + textWidth(name) + rateWidth));
   if (hasCores(kind)) return { width, height: 56 + lineHeight * names.length };
   // A proxy has only its title: its rate is on its arrows. The others have one more line.
   return { width, height: isProxy(kind) ? 34 : 48 };
