@@ -1,4 +1,5 @@
 /** The files of a challenge. `content/guide/challenges.md` explains them. */
+import type { InputTypes } from '../handlers/console/input-type.ts';
 import { isRecord } from '../../domain/is-record.ts';
 import { z } from '../../domain/zod.ts';
 import { componentId } from '../model/call.ts';
@@ -106,7 +107,8 @@ export const challengeFileSchema = z.strictObject({
 });
 export type Challenge = Omit<z.infer<typeof challengeFileSchema>, 'handlers'> & {
   slug: string;
-  handlers?: z.infer<typeof handlerRulesSchema> & HandlerCode & { examples?: Examples };
+  handlers?: z.infer<typeof handlerRulesSchema> &
+    HandlerCode & { examples?: Examples; inputTypes?: InputTypes };
   /** What the learner does before the repair. One of the scenarios has the details. */
   investigation?: 'review' | 'incident';
 };

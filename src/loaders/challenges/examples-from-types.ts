@@ -1,20 +1,11 @@
 /** Makes up an input for each method of a challenge's `Api`, from its types and the names of its fields. */
 import ts from 'typescript';
+import { apiFile, readApi, type Method } from './read-api.ts';
 
 const maxDepth = 4;
-const apiFile = '/api.ts';
-const labTypes = "declare module 'lockstep/lab' { export interface MediaFile { kb: number } }";
-
-interface Method {
-  name: string;
-  input: ts.Type | undefined;
-  output: ts.Type | undefined;
-}
 
 export function examplesFromTypes(api: string): Map<string, unknown> {
-  const program = compile(api);
-  const checker = program.getTypeChecker();
-  const methods = methodsOf(program);
+  const { checker, methods } = readApi(api);
 
   function exampleOf(given: ts.Type, field: string, earlier: readonly Method[], depth: number): unknown {
     const present = given.getNonNullableType();
@@ -66,28 +57,4 @@ function numberFor(field: string): number | string {
   if (field.endsWith('At')) return '{{now}}';
   if (field.endsWith('Ms')) return 60_000;
   return /^(after|offset|cursor|since)$/.test(field) ? 0 : 1;
-}
-
-function compile(api: string): ts.Program {
-  const sources: Record<string, string> = { [apiFile]: api, '/lab.d.ts': labTypes };
-  const options: ts.CompilerOptions = { strict: true, lib: ['lib.es5.d.ts'], types: [] };
-  const host = ts.createCompilerHost(options);
-  host.readFile = (name) => sources[name] ?? ts.sys.readFile(name);
-  return ts.createProgram(Object.keys(sources), options, host);
-}
-
-function methodsOf(program: ts.Program): Method[] {
-  const checker = program.getTypeChecker();
-  const module = checker.getSymbolAtLocation(program.getSourceFile(apiFile) as ts.SourceFile);
-  const api = module && checker.tryGetMemberInModuleExports('Api', module);
-  const members = api ? checker.getDeclaredTypeOfSymbol(api).getProperties() : [];
-  return members.map((member) => {
-    const [signature] = checker.getTypeOfSymbol(member).getCallSignatures();
-    const parameter = signature?.parameters[0];
-    return {
-      name: member.name,
-      input: parameter && checker.getTypeOfSymbol(parameter),
-      output: signature && checker.getAwaitedType(signature.getReturnType())?.getNonNullableType(),
-    };
-  });
 }

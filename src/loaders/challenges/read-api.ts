@@ -1,0 +1,43 @@
+/** The methods of a challenge's `Api`, as the compiler sees them. */
+import ts from 'typescript';
+
+export const apiFile = '/api.ts';
+const labTypes = "declare module 'lockstep/lab' { export interface MediaFile { kb: number } }";
+
+export interface Method {
+  name: string;
+  input: ts.Type | undefined;
+  output: ts.Type | undefined;
+  /** If so, the types are those of the first signature. */
+  isOverloaded: boolean;
+}
+
+export function readApi(api: string): { checker: ts.TypeChecker; methods: Method[] } {
+  const program = compile(api);
+  return { checker: program.getTypeChecker(), methods: methodsOf(program) };
+}
+
+function compile(api: string): ts.Program {
+  const sources: Record<string, string> = { [apiFile]: api, '/lab.d.ts': labTypes };
+  const options: ts.CompilerOptions = { strict: true, lib: ['lib.es5.d.ts'], types: [] };
+  const host = ts.createCompilerHost(options);
+  host.readFile = (name) => sources[name] ?? ts.sys.readFile(name);
+  return ts.createProgram(Object.keys(sources), options, host);
+}
+
+function methodsOf(program: ts.Program): Method[] {
+  const checker = program.getTypeChecker();
+  const module = checker.getSymbolAtLocation(program.getSourceFile(apiFile) as ts.SourceFile);
+  const api = module && checker.tryGetMemberInModuleExports('Api', module);
+  const members = api ? checker.getDeclaredTypeOfSymbol(api).getProperties() : [];
+  return members.map((member) => {
+    const [signature, ...overloads] = checker.getTypeOfSymbol(member).getCallSignatures();
+    const parameter = signature?.parameters[0];
+    return {
+      name: member.name,
+      isOverloaded: overloads.length > 0,
+      input: parameter && checker.getTypeOfSymbol(parameter),
+      output: signature && checker.getAwaitedType(signature.getReturnType())?.getNonNullableType(),
+    };
+  });
+}
