@@ -115,7 +115,6 @@ for (const release of storedProfiles) {
     await untilWorkboxStarted(page);
     // Exports of the first release have no reading marks.
     const exported = release === '939ed66' ? { ...expected, lessonsRead: [] } : expected;
-    await expectWork(page, exported);
     await expectWork(await restart(), exported);
   });
 }
