@@ -15,9 +15,6 @@ interface StoryPictureProps {
 
 const pageSteps = 8;
 
-/** Above this, neighbouring names take turns in two rows. */
-const maxLanesInRow = 5;
-
 /** Centres the current step, together with the fault before it if both fit. */
 function centre(list: HTMLElement): void {
   const step = list.querySelector<HTMLElement>('[aria-selected=true]');
@@ -35,6 +32,7 @@ export function StoryPicture({ story, position, onMove, isWhole }: StoryPictureP
   const { steps, requests } = story;
   const decisive = isWhole ? undefined : story.decisive;
   const lanes = useMemo(() => lanesOf(story), [story]);
+  const longestName = Math.max(0, ...lanes.map(({ name }) => name.length));
   const id = useId();
   const stepId = (index: number): string => `${id}-step-${String(index)}`;
   const list = useRef<HTMLOListElement>(null);
@@ -73,7 +71,7 @@ export function StoryPicture({ story, position, onMove, isWhole }: StoryPictureP
 
   return (
     <div class={isWhole ? 'story-picture is-whole' : 'story-picture'} style={{ '--lanes': lanes.length }}>
-      <div class={lanes.length > maxLanesInRow ? 'story-names is-crowded' : 'story-names'} aria-hidden="true">
+      <div class="story-names" style={{ '--letters': longestName }} aria-hidden="true">
         {lanes.map(({ kind, id, name }) => (
           <p key={`${kind} ${id}`} class={`is-${kind}`} title={name}>
             <span>{name}</span>
