@@ -55,10 +55,13 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await expect(code.getByRole('status')).toContainText("Type 'number' is not assignable");
   await page.getByRole('button', { name: 'Redo' }).click();
 
+  // A failure with a trace opens the code.
+  await showTab(page, 'Diagram');
   await submitButton(page).click();
   await expect(verdictTitle(page)).toHaveText('Stage 1 is not passed yet');
   const steps = testList(page).getByRole('listbox', { name: 'What happened' });
   const currentStep = steps.getByRole('option', { selected: true });
+  await expect(page.getByRole('tab', { name: 'Code', selected: true })).toBeVisible();
   await expect(verdictTitle(page)).toBeFocused();
   await expect(testList(page).locator('.story-title')).toBeInViewport();
   await expect(steps).toContainText(/db\.pastes\.insert.*view\(.*null/);

@@ -120,6 +120,9 @@ export async function createWorkspaceEditor(
   };
 }
 
+/** How many lines are kept in view on each side of the current one. */
+const contextLines = 6;
+
 function createLineMarker(
   monaco: Monaco,
   instance: editor.IStandaloneCodeEditor,
@@ -136,7 +139,11 @@ function createLineMarker(
     decorations.set([{ range, options }]);
     // The pane may have changed its width just now, and with it the wrapping of the lines.
     instance.layout();
-    instance.revealLineInCenterIfOutsideViewport(line, monaco.editor.ScrollType.Immediate);
+    instance.revealLinesInCenterIfOutsideViewport(
+      line - contextLines,
+      line + contextLines,
+      monaco.editor.ScrollType.Immediate,
+    );
   };
 }
 

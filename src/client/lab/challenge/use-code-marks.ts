@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { LineMark } from '../handlers/code-lines.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import type { Panes } from '../editor/use-panes.ts';
@@ -34,6 +34,13 @@ export function useCodeMarks({ kit, test, panes, submitted = '', handlers = '' }
   const blamed = kit?.markOf(failure?.result, reason, failure?.line);
   const line = follow(blamed?.line);
   const mark = blamed && line !== undefined ? { ...blamed, line } : undefined;
+
+  // A trace names lines, so the code opens beside it, unless the learner has turned to something else.
+  useLayoutEffect(() => {
+    const hasTrace = failure?.result && kit?.opensWithTrace(failure.result);
+    const isEditing = document.activeElement?.closest('.de-view, .de-inspector');
+    if (hasTrace && panes.tab === 'results' && !isEditing) panes.showBeside('code');
+  }, [failure]);
 
   const [stepLine, onStep] = useState<number>();
   const shownLine = panes.tab === 'results' ? stepLine : undefined;

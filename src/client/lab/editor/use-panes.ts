@@ -11,17 +11,20 @@ export interface Panes {
   /** The tab or view that was chosen last. A narrow screen has room only for this one. */
   front: string;
   show: (id: string) => void;
+  /** Shows a view only where there is room for it beside the tab. */
+  showBeside: (view: View) => void;
 }
 
 export function isView(id: string): id is View {
   return id === 'diagram' || id === 'code';
 }
 
-export function usePanes(initial: Omit<Panes, 'show'>): Panes {
+export function usePanes(initial: Pick<Panes, 'tab' | 'view' | 'front'>): Panes {
   const [shown, setShown] = useState(initial);
   const show = (id: string): void => {
     const change = isView(id) ? { view: id } : { tab: id };
     setShown((before) => ({ ...before, ...change, front: id }));
   };
-  return { ...shown, show };
+  const showBeside = (view: View): void => setShown((before) => ({ ...before, view }));
+  return { ...shown, show, showBeside };
 }

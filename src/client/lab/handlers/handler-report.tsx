@@ -26,6 +26,12 @@ function decidingStory({ violations, handlers }: Measurement): HandlerStory | un
   return rule === 'invariant' || rule === 'threw' ? handlers?.stories[0] : undefined;
 }
 
+/** Whether the report of a run begins with a trace. */
+export function opensWithTrace(result: Measurement): boolean {
+  const { overloads = [] } = result.explanation;
+  return overloads.length === 0 && decidingStory(result) !== undefined;
+}
+
 /** The result of a run with handlers: the cause of a failure and its trace, with the rest folded. */
 export function HandlerReport(props: HandlerReportProps) {
   const { design, result, plots, hint } = props;
@@ -73,7 +79,8 @@ function Trace({ challenge, result, story, onStep }: HandlerReportProps & { stor
   const [position, setPosition] = useState(story.decisive);
   const line = story.steps[position]?.line;
   useEffect(() => {
-    onStep(line);
+    const causeLine = position === story.decisive ? story.cause?.line : undefined;
+    onStep(causeLine ?? line);
     return () => onStep(undefined);
   }, [position]);
   if (story.steps.length === 0)

@@ -8,7 +8,7 @@ import type { CodeSupport } from '../editor/editing.ts';
 import { followLine, markOf } from './code-lines.ts';
 import { CodePane } from './code-pane.tsx';
 import { message } from './findings.tsx';
-import { HandlerReport } from './handler-report.tsx';
+import { HandlerReport, opensWithTrace } from './handler-report.tsx';
 import { plainWiring } from './plain-wiring.ts';
 import { loadRunner } from './run-handlers.ts';
 import { findVictims } from './story/victims.ts';
@@ -33,6 +33,7 @@ export const kit = {
   findVictims,
   followLine,
   markOf,
+  opensWithTrace,
   CodePane,
   HandlerReport,
   TryPanel,
