@@ -84,6 +84,8 @@ function ruleOf(choice: Choice | undefined): SettingRule {
 export const restrictionOf = (challenge: Challenge, current: Sheet): Restriction => ({
   palette: Object.entries(challenge.components)
     .filter(([, rules]) => !isRequired(rules) || rules.max > 1)
+    // Third parties come last, so that the usual components keep their places.
+    .toSorted(([, a], [, b]) => Number(a.kind === 'external') - Number(b.kind === 'external'))
     .map(([id, rules]) => ({
       id,
       kind: rules.kind,

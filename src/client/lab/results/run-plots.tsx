@@ -171,7 +171,7 @@ export function TimePlot({ name, seconds, values, max: fixedMax, marks }: TimePl
   return (
     <Plot
       x={x}
-      y={{ name, min: 0, max, ticks: [0, max / 2, max], print: compact }}
+      y={{ name, min: 0, max, ticks: [0, Math.floor(max / 2), max], print: compact }}
       height={3.5}
       gutter={4}
       says={`${name} over time. The peak is ${rounded(peak)}.`}

@@ -8,7 +8,7 @@ import { inspectSheet } from '../sheet/inspect.ts';
 import { annotate, describeCall, drawDesign, findUnreached } from './drawing.ts';
 import { firstClear, labelSize } from './placement.ts';
 
-test('workers that wait for a call count as utilised, in the mean and during a replay', () => {
+test('workers that wait for a call count as utilised in a replay, and the mean shows the demand', () => {
   const { design } = inspectSheet({
     title: 'Two workers',
     parts: {
@@ -19,10 +19,13 @@ test('workers that wait for a call count as utilised, in the mean and during a r
   });
   const run = measureRun({ design, load: 1, exact: { seconds: 5 } });
   expect(run.parts['queue']?.busy).toBeLessThan(0.1);
-  for (const moment of [undefined, 30]) {
+  const loadAt = (moment: number | undefined): number | undefined => {
     const drawing = annotate(drawDesign(design, 'LR', undefined), true, run, moment, undefined);
-    expect(drawing.components.find(({ id }) => id === 'queue')?.load).toBeCloseTo(1, 1);
-  }
+    return drawing.components.find(({ id }) => id === 'queue')?.load;
+  };
+  expect(loadAt(30)).toBeCloseTo(1, 1);
+  // 100 messages/s of 100 ms each need ten workers.
+  expect(loadAt(undefined)).toBeCloseTo(5, 0);
 });
 
 const { design: shop } = inspectSheet({

@@ -33,7 +33,10 @@ export interface DrawnComponent extends PlacedComponent {
   status: string;
   backlog: string;
   note: string;
-  /** For kinds that can saturate: the utilisation of the CPU or of the slots (or workers), whichever is higher. */
+  /**
+   * For kinds that can saturate: the utilisation of the CPU or of the slots (or workers), whichever is higher.
+   * In an overload, it is the demand, which is above 1.
+   */
   load: number | undefined;
   isReplicated: boolean;
   isDown: boolean;
@@ -256,7 +259,7 @@ export function annotate(
       status,
       backlog,
       note: notes.join(', '),
-      load,
+      load: hasCores(kind) ? (demand ?? load) : undefined,
       isReplicated: planned > 1,
       isDown: running === 0,
       isBottleneck,

@@ -14,7 +14,7 @@ export interface Route {
 
 /** Text widths are estimated, so that a layout is the same before and after the fonts load. */
 export function boxSize(kind: ComponentKind, title: string, names: readonly string[] = []): Size {
-  const titleWidth = 8 * Math.ceil((42 + 1.18 * textWidth(title)) / 8);
+  const titleWidth = 8 * Math.ceil((42 + 1.24 * textWidth(title)) / 8);
   const rateWidth = hasCores(kind) ? 0 : 56;
   const width = Math.max(140, titleWidth, ...names.map((name) => 22 + textWidth(name) + rateWidth));
   if (hasCores(kind)) return { width, height: 56 + lineHeight * names.length };

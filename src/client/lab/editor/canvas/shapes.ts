@@ -19,7 +19,7 @@ export const createBox = (id: string): dia.Element =>
     type: 'component',
     z: 2,
     markup: [
-      ...['ring', 'stack', 'box', 'track', 'load', 'badge'].map((name) => part('rect', name)),
+      ...['ring', 'stack', 'box', 'track', 'load', 'badge', 'tag'].map((name) => part('rect', name)),
       part('path', 'symbol'),
       // In the order of the accessible name, which must contain the visible text.
       ...['title', 'identifiers', 'detail', 'backlog', 'note', 'status'].flatMap((name) => [
@@ -45,12 +45,10 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
   // From top to bottom, the space below a box belongs to the labels.
   const cx = width;
   const cy = flow === 'LR' ? height / 2 : 17;
-  // The badge and the note stay clear of the arrows.
+  // The badge stays clear of the arrows.
   const badgeX = flow === 'LR' ? width - badgeWidth - 4 : width / 2 + 30;
-  const note =
-    flow === 'LR'
-      ? { x: 0, y: height + 19, textAnchor: 'start' }
-      : { x: width / 2 - 30, y: -8, textAnchor: 'end' };
+  // The note is on the lower border, which the layout keeps clear of labels and other boxes.
+  const tagWidth = labelSize([component.note]).width + 8;
   return {
     root: {
       role: 'button',
@@ -58,6 +56,7 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
       'data-bottleneck': component.isBottleneck,
       'data-caller': kinds[kind].callees.length > 0,
       'data-down': component.isDown,
+      'data-overloaded': (load ?? 0) > 1,
       'data-unreached': component.isUnreached,
     },
     ring: { x: -5, y: -5, width: width + 10, height: height + 10, rx: 9 },
@@ -77,7 +76,15 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
     load: { ...bar, width: barWidth * Math.min(1, load ?? 0) },
     badge: { x: badgeX, y: -11, width: badgeWidth, height: 17, rx: 8.5, ...shownIf(backlog) },
     backlog: { x: badgeX + badgeWidth / 2, y: 1.5, text: backlog },
-    note: { ...note, text: component.note },
+    tag: {
+      x: (width - tagWidth) / 2,
+      y: height - 5,
+      width: tagWidth,
+      height: 16,
+      rx: 8,
+      ...shownIf(component.note),
+    },
+    note: { x: width / 2, y: height + 7.5, text: component.note },
     handle: { cx, cy, r: 8, magnet: true, ...shownIf(component.canConnect) },
     plus: { d: `M${String(cx - 4)} ${String(cy)}h8m-4-4v8`, ...shownIf(component.canConnect) },
   };
