@@ -40,6 +40,15 @@ it('names an operation as its handler is named', () => {
   ]);
 });
 
+it('states each limit of a test once, with the name of the handler', () => {
+  const operations = { view: { p99Ms: 2_000 }, 'add-like': { p99Ms: 3_000 } };
+  const burst = scenario('burst', { objective: { p99Ms: 2_000 }, operations });
+  expect(briefFacts(challengeWithHandlers(), [burst]).scenarios[0]?.sentences.slice(-2)).toEqual([
+    'The p99 latency is at most 2 s.',
+    'For “addLike”: The p99 latency is at most 3 s.',
+  ]);
+});
+
 it('says of each component what is fixed, what is chosen and what it may call', () => {
   const challenge = challengeWith({
     app: {
@@ -106,7 +115,12 @@ describe('a stage', () => {
     expect(facts).toMatchObject({ scenarios: [{}], traffic: [], faultModel: undefined, hasBudget: false });
     expect(facts.objectives).toContain('For “pay”: The p99 latency is at most 1.5 s.');
     expect(facts.objectives.join()).not.toMatch(/queued|dead letter/);
-    expect(factsOf(['launch'], { start: { queue: {} } }).objectives.join()).toContain('queued');
+  });
+
+  it('keeps the limits of queues apart', () => {
+    expect(factsOf(['normal']).objectives.join()).not.toMatch(/queued|dead letter/);
+    expect(factsOf(['normal']).queueObjectives.join()).toMatch(/queued.*dead letter/);
+    expect(factsOf(['faults']).queueObjectives).toEqual([]);
   });
 
   it('with the normal load has the traffic and the budget, except in a review', () => {

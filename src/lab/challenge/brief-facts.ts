@@ -24,7 +24,7 @@ import {
   listOf,
   settingLabel,
 } from './describe.ts';
-import { calleesOf, callRulesOf, isRequired, rulesOf, settingSchemas, titleOf } from './rules.ts';
+import { calleesOf, callRulesOf, isRequired, settingSchemas, titleOf } from './rules.ts';
 import type { Challenge, ComponentRules, Scenario, Stage } from './schema.ts';
 import { describeAfter } from './write-order.ts';
 
@@ -55,18 +55,13 @@ export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[])
       noOverload,
     ],
     scenarios: scenarios.map((scenario) => {
-      const changed = [
-        ...describeObjective(scenario.objective),
-        ...Object.entries(scenario.operations).map(
-          ([name, own]) => `For “${name}”: ${describeObjective(own).join(' ')}`,
-        ),
-      ];
+      const changed = describeOwnLimits(challenge, scenario);
       const trouble = describeTrouble(scenario);
       const sentences = [scenario.about, ...(trouble ? [`Expect ${trouble}.`] : [])];
       return {
         title: scenario.title,
         sentences:
-          changed.length > 0 ? [...sentences, 'Objectives that differ here:', ...changed] : sentences,
+          changed.length > 0 ? [...sentences, 'This test has its own limits:', ...changed] : sentences,
       };
     }),
     components: Object.entries(challenge.components).map(([key, rules]) =>
@@ -76,8 +71,24 @@ export function briefFacts(challenge: Challenge, scenarios: readonly Scenario[])
   };
 }
 
+/** The limits that a scenario replaces. One that holds for all operations is not repeated for each. */
+function describeOwnLimits({ handlers }: Challenge, { objective, operations }: Scenario): string[] {
+  const general = describeObjective(objective);
+  const specific = Object.entries(operations).flatMap(([name, own]) => {
+    const sentences = describeObjective(own).filter((sentence) => !general.includes(sentence));
+    return forOperation(handlers ? codeName(name) : name, sentences);
+  });
+  return [...general, ...specific];
+}
+
+function forOperation(name: string, sentences: readonly string[]): string[] {
+  return sentences.length > 0 ? [`For “${name}”: ${sentences.join(' ')}`] : [];
+}
+
 /** What a stage adds to the earlier ones. */
 export interface StageFacts extends Omit<BriefFacts, 'components'> {
+  /** Further objectives, for a design with a queue. */
+  queueObjectives: string[];
   hasBudget: boolean;
 }
 
@@ -87,9 +98,9 @@ export function stageFacts(challenge: Challenge, scenarios: readonly Scenario[],
   const facts = briefFacts(challenge, own);
   // A review starts from a design that is already sized, and its fix is in the code.
   const isAboutScale = stage.scenarios.includes('normal') && challenge.investigation !== 'review';
-  const startsWithQueue = Object.keys(challenge.start).some((id) => rulesOf(challenge, id)?.kind === 'queue');
   const loadTests = own.filter(({ explore }) => !explore);
-  const limits = limitsOf(challenge.objective, isAboutScale || startsWithQueue);
+  const limits = limitsOf(challenge.objective, false);
+  const { queuedMs, deadLetters } = limitsOf(challenge.objective, true);
   const objectives = [
     ...describeUnlessReplaced(limits, loadTests),
     // The traffic lists them too.
@@ -101,6 +112,7 @@ export function stageFacts(challenge: Challenge, scenarios: readonly Scenario[],
     faultModel: facts.faultModel,
     traffic: isAboutScale ? facts.traffic : [],
     objectives: loadTests.length > 0 ? objectives : [],
+    queueObjectives: describeUnlessReplaced({ queuedMs, deadLetters }, loadTests),
     hasBudget: isAboutScale,
   };
 }
@@ -127,7 +139,7 @@ function describeOperationLimits(challenge: Challenge, scenarios: readonly Scena
   const operations = clientsOf(challenge).flatMap((clients) => Object.entries(clients.operations ?? {}));
   return operations.flatMap(([name, { objective }]) => {
     const sentences = describeUnlessReplaced(objective, scenarios, name);
-    return sentences.length > 0 ? [`For “${codeName(name)}”: ${sentences.join(' ')}`] : [];
+    return forOperation(codeName(name), sentences);
   });
 }
 

@@ -176,7 +176,7 @@ it('the brief states the data, and a scenario’s kind of trouble but not its mo
   );
   expect(facts.scenarios[0]?.sentences.slice(1)).toEqual([
     'Expect a crash.',
-    'Objectives that differ here:',
+    'This test has its own limits:',
     'At most 5 % of requests fail.',
   ]);
 });

@@ -84,7 +84,7 @@ export const normalScenario = ({ seconds }: Challenge): Scenario => ({
   load: 1,
   seconds,
   faults: [],
-  why: 'This is the run that you see while you edit.',
+  why: 'A design must meet its objectives at the normal load, which also sets its cost.',
 });
 
 /** The run of one scenario against an admitted design. */

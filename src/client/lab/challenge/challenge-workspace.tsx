@@ -98,6 +98,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const measured = isShown ? test.verdict?.result : undefined;
   const liveCost = test.isLive && test.scenario.id === 'normal' ? measured?.cost : undefined;
   const cost = isSubmitted ? (submission?.verdict?.cost ?? liveCost) : liveCost;
+  const hasQueue = Object.values(inspection.design.parts).some(({ kind }) => kind === 'queue');
   const showsCost = !page.isCodeOnly && hasBudget(challenge, passed);
   const run: ShownRun = {
     measured,
@@ -181,7 +182,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   ];
 
   return (
-    <div class="challenge" data-stage={passed + 1} onClick={followLink}>
+    <div class="challenge" data-stage={passed + 1} data-has-queue={hasQueue} onClick={followLink}>
       <DesignEditor
         sheet={sheet}
         onChange={reference ? undefined : saved.edit}

@@ -10,7 +10,9 @@ const design = checkDesign({ parts }, 'the shop');
 const rules = { budget: 200, prices: { service: 50 } };
 
 it('prices the machines at the challenge’s prices until the cost is measured', () => {
-  expect(describeSpending(rules, design, undefined)).toBe('$150 a month + usage · budget $200');
+  expect(describeSpending(rules, design, undefined)).toBe(
+    '$150 a month before storage and traffic · budget $200',
+  );
 });
 
 it('rounds a cost as the judge does before comparing it with the budget', () => {

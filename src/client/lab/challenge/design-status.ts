@@ -36,6 +36,6 @@ export function describeSpending(
     return priceNames.map((name) => (usage[name] ?? 0) * (prices[name] ?? priceList[name].dollars));
   });
   const cost = Math.round(measured ?? sum(fixedCosts));
-  const amount = `${dollars(cost)} a month${measured === undefined ? ' + usage' : ''}`;
+  const amount = `${dollars(cost)} a month${measured === undefined ? ' before storage and traffic' : ''}`;
   return `${amount} · ${cost > budget ? 'over the budget of' : 'budget'} ${dollars(budget)}`;
 }

@@ -1,6 +1,7 @@
 import { chosenTrack } from '../../reader/tracks/chosen-track.ts';
 import { isWayOn } from '../../reader/tracks/way-on.ts';
 import { InlineCode } from '../../ui/inline-code.tsx';
+import { countStages } from '../../../domain/course/challenge.ts';
 import { sum } from '../../../domain/sum.ts';
 import { Button } from '../../../figures/parts/button.tsx';
 import { describeCost, dollars, optimisedCost } from '../../../lab/challenge/describe.ts';
@@ -34,6 +35,7 @@ export function ResultsPanel(props: ResultsPanelProps) {
       </h2>
       {kind === 'none' && <p>Submit runs all the tests.</p>}
       {kind === 'running' && submission && <Progress {...submission} />}
+      {isPass && <FurtherStages {...props} />}
       {kind === 'solved' && <NextStepLink steps={page.next} />}
       {kind === 'advanced' && stage && (
         <div class="challenge-next">
@@ -70,6 +72,16 @@ export function ResultsPanel(props: ResultsPanelProps) {
       <TestList {...props} challenge={challenge} />
     </section>
   );
+}
+
+/** The stages that a submission passed beyond the one that the learner was working on. */
+function FurtherStages({ page, submission, outcome }: ResultsPanelProps) {
+  if (!submission) return null;
+  const stages = page.challenge.handlers?.stages ?? [];
+  const further = stages.slice(countStages(submission.earlier ?? []) + 1, outcome.passed);
+  if (further.length === 0) return null;
+  const titles = new Intl.ListFormat('en-GB').format(further.map(({ title }) => `“${title}”`));
+  return <p>Submit continues until a stage fails, and this design also passed {titles}.</p>;
 }
 
 function describeRegression({ submission, outcome }: ResultsPanelProps): string {
