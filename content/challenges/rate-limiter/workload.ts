@@ -68,7 +68,7 @@ const workload: Workload<Api> = (world) => {
       const ms = Math.ceil(answer.answeredAt - sentAt);
       const most = factor * Math.ceil((requestsPerSecond * ms) / 1_000 + extraRequests);
       if (count <= most) continue;
-      const message = `\`${account.name}\` was allowed ${count} requests in ${ms} ms, but may get at most ${most}.`;
+      const message = `\`${account.name}\` was allowed ${count} requests in ${ms} ms, but may get at most ${most}. Counting stopped at the first request too many.`;
       return world.fail('request-limit', message, allowedOf(account).slice(-3));
     }
   }

@@ -1,9 +1,14 @@
 /** What each call in the handlers costs, and why. */
 import type { ComponentState } from '../engine/core/state.ts';
+import { isUnresponsive } from '../model/analysis/blame.ts';
 import { displayName, formatNumber, formatPercent } from '../model/format.ts';
 import type { Design } from '../model/design.ts';
 import type { CallCost, HandlerFindings } from '../model/handler-findings.ts';
 import type { SimulationResult } from '../model/result.ts';
+
+/** A query that reads more rows, or a call that one run of a handler makes more often, is worth making cheaper. */
+const manyRows = 100;
+const manyCalls = 10;
 
 /** The totals of the calls that one handler makes to one method in the same way. */
 export class CallSite {
@@ -19,8 +24,13 @@ export class CallSite {
   /** The service time that the calls have asked for, by shard. */
   readonly workMs: number[] = [];
   keys = 0;
+  /** The shards that the queries have asked, and whether they lack a partition key. */
+  shardsAsked = 0;
+  readsAllShards = false;
+  /** Of the reads that a shard has carried out, even if too late for the caller. */
+  readonly #reads = { count: 0, rows: 0 };
   /** Of the queries that have succeeded. */
-  readonly #rows = { queries: 0, examined: 0, returned: 0 };
+  readonly #results = { count: 0, rows: 0 };
   written = 0;
   kb = 0;
   conflicts = 0;
@@ -45,10 +55,40 @@ export class CallSite {
     this.line = line;
   }
 
-  addQuery(examined: number, returned: number): void {
-    this.#rows.queries += 1;
-    this.#rows.examined += examined;
-    this.#rows.returned += returned;
+  addRead(examined: number): void {
+    this.#reads.count += 1;
+    this.#reads.rows += examined;
+  }
+
+  addResult(returned: number): void {
+    this.#results.count += 1;
+    this.#results.rows += returned;
+  }
+
+  /** The means of one query. */
+  get #rows(): { examined: number; returned: number; isScan: boolean } {
+    const examined = (this.#reads.rows / this.#reads.count) * (this.shardsAsked / this.calls);
+    const returned = this.#results.rows / Math.max(1, this.#results.count);
+    return { examined, returned, isScan: examined > 3 * returned + 20 };
+  }
+
+  #describeRows(): string | false {
+    const { examined, returned, isScan } = this.#rows;
+    if (!isScan) return returned > manyRows && `returns ${formatNumber(returned)} rows`;
+    const result = this.#results.count > 0 ? ` to return ${formatNumber(returned)}` : '';
+    return `examines ${formatNumber(examined)} rows${result}${this.whyScan}`;
+  }
+
+  #findSaving(runs: number): string | undefined {
+    const { examined, isScan } = this.#rows;
+    const routing = 'query by a partition key, so that one shard answers';
+    if (isScan && this.whyScan)
+      return `add an index that serves it${this.readsAllShards ? `, or ${routing}` : ''}`;
+    if (examined > manyRows)
+      return 'read fewer rows, for example with a `limit` on a key or index in the order that you need';
+    if (this.readsAllShards) return routing;
+    const isInLoop = this.to.shards > 0 && this.calls > manyCalls * runs;
+    return isInLoop ? 'call it less often, for example once for many rows or keys' : undefined;
   }
 
   get totalMs(): number {
@@ -59,8 +99,6 @@ export class CallSite {
     const { handler, call, calls, totalMs } = this;
     const each = (total: number): string => formatNumber(total / calls);
     const { shards } = this.to;
-    const examined = this.#rows.examined / this.#rows.queries;
-    const returned = this.#rows.returned / this.#rows.queries;
     const busiest = this.workMs.reduce((max, ms) => Math.max(max, ms), 0) / totalMs;
     const [row, locks] = [...this.locks].reduce(
       (top, next) => (next[1] > top[1] ? next : top),
@@ -70,9 +108,7 @@ export class CallSite {
       calls > 3 * runs && `is called ${formatNumber(calls / runs)} times in each run of the handler`,
       ...this.reasons,
       this.keys > 5 * calls && `looks up ${each(this.keys)} keys`,
-      examined > 3 * returned + 20
-        ? `examines ${formatNumber(examined)} rows to return ${formatNumber(returned)}${this.whyScan}`
-        : returned > 100 && `returns ${formatNumber(returned)} rows`,
+      this.#describeRows(),
       this.written > 5 * calls && `writes ${each(this.written)} rows`,
       this.kb > 100 * calls && `transfers ${each(this.kb)} kB`,
       locks > 20 + calls / 20 &&
@@ -92,6 +128,7 @@ export class CallSite {
       ms: this.waitedMs / Math.max(1, this.ended),
       share: totalMs / (allWorkMs || 1),
       reasons: reasons.filter((reason) => reason !== false),
+      saving: this.#findSaving(runs),
     };
   }
 }
@@ -101,7 +138,7 @@ export function describeCosts(
   design: Design,
   sites: readonly CallSite[],
   runs: ReadonlyMap<string, number>,
-  { explanation: { blame }, parts, failures, violations }: SimulationResult,
+  { explanation, parts, failures, violations }: SimulationResult,
 ): Pick<HandlerFindings, 'calls' | 'advice'> {
   const workOf = (to: ComponentState): number =>
     sites.reduce((sum, site) => sum + (site.to === to ? site.totalMs : 0), 0);
@@ -110,6 +147,7 @@ export function describeCosts(
     cost: site.describe(runs.get(site.handler) ?? 1, workOf(site.to)),
   }));
   const calls = costs.map(({ cost }) => cost).sort((a, b) => b.share - a.share);
+  const { blame } = explanation;
   if (!blame) return { calls };
   // No call is to blame for a machine that has died, unless what is left is too slow.
   const isDown = failures.some(({ cause, part }) => cause === 'down' && part === blame.part);
@@ -119,17 +157,21 @@ export function describeCosts(
   // A service whose own cores are saturated does not wait for its calls.
   const suspects =
     loading.length > 0 ? loading : costs.filter(({ site }) => site.from.id === blame.part && busiest < 0.9);
+  const isSilent = isUnresponsive(explanation, blame.part);
   const weigh = (site: CallSite): number =>
-    loading.length === 0 || (lockQueue > 1 && site.locks.size > 0) ? site.waitedMs : site.totalMs;
+    isSilent || loading.length === 0 || (lockQueue > 1 && site.locks.size > 0) ? site.waitedMs : site.totalMs;
   const [top] = suspects.sort((a, b) => weigh(b.site) - weigh(a.site));
   if (!top) return { calls };
   const { handler, line, call, share, reasons } = top.cost;
   const name = displayName(design, blame.part);
+  const subject = `In \`${handler}\`${line === undefined ? '' : `, line ${line}`}, \`${call}\``;
+  if (isSilent && loading.length > 0)
+    return { calls, advice: { text: `${subject} waits for ${name} until the connection’s timeout.`, line } };
   const effect =
     loading.length > 0
       ? `causes ${formatPercent(share)} of the work of ${name}`
       : `keeps ${name} waiting the longest`;
   const why = reasons.length > 0 ? ` It ${reasons.join('. It ')}.` : '';
-  const text = `In \`${handler}\`${line === undefined ? '' : `, line ${line}`}, \`${call}\` ${effect}.${why}`;
+  const text = `${subject} ${effect}.${why}`;
   return { calls, advice: { text, line } };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isUnresponsive } from '../model/analysis/blame.ts';
 import { expectNear } from '../engine/run-fixture.ts';
 import type { Overload } from '../model/overload.ts';
 import type { Stored } from './handler-api.ts';
@@ -12,12 +13,16 @@ const tables = {
   },
 };
 
+/** The setup calls it as `read`, the fixture's other operation. */
+const fill: Handler = (_, { db }) =>
+  db.posts.put(Array.from({ length: 200 }, (_, id) => ({ author: 0, id, likes: 0 })));
+
 /** Calls a handler 100 times a second with a new number, on stores that are `slowdown` times as slow as usual. */
-async function measure(parts: Stored, write: Handler, slowdown: number) {
+async function measure(parts: Stored, write: Handler, slowdown: number, read: Handler = () => null) {
   let next = 0;
   const result = await run({
     parts,
-    rates: { write: 100 },
+    rates: { write: 100, read: 0.01 },
     tries: 2,
     objective: { p99Ms: 400 },
     faults: Object.keys(parts).map((part) => ({
@@ -27,8 +32,11 @@ async function measure(parts: Stored, write: Handler, slowdown: number) {
       atMs: 0,
       forMs: 9_000,
     })),
-    handlers: () => ({ write }),
-    workload: (world) => ({ arrivals: { write: () => world.call('write', (next += 1)) } }),
+    handlers: () => ({ write, read }),
+    workload: (world) => ({
+      setup: () => world.call('read', {}),
+      arrivals: { write: () => world.call('write', (next += 1)) },
+    }),
   });
   return { met: result.met, ...(result.explanation.overloads?.[0] as Overload) };
 }
@@ -77,4 +85,51 @@ test('the attempts of a handler that conflicts on a hot row count once', async (
   const { resource, demand } = await measure({ db: { tables } }, write, 10);
   expect(resource).toBe('row');
   expectNear(demand, 100, 15);
+});
+
+test('the advice for a scan starts with an index, and the size comes second', async () => {
+  const scan: Handler = (_, { db }) => db.posts.query({ likes: 1 });
+  const { remedy } = await measure({ db: { tables, cores: 2 } }, scan, 15, fill);
+  expect(remedy).toMatch(/^First make `db.posts.query` in `write` cheaper: add an index.*Otherwise, raise/);
+});
+
+test('the rows of a scan are counted although it always times out', async () => {
+  const { handlers } = await run({
+    parts: { api: { calls: [{ to: 'db', timeoutMs: 1 }] }, db: { tables, shards: 2 } },
+    rates: { write: 5, read: 0.01 },
+    handlers: () => ({ read: fill, write: (_, { db }) => db.posts.query({ likes: 1 }) }),
+    workload: (world) => ({
+      setup: () => world.call('read', {}),
+      arrivals: { write: () => world.call('write', {}) },
+    }),
+  });
+  expect(handlers.calls[0]?.reasons[1]).toContain(
+    'examines 200 rows, because no key or index of `posts` serves `likes`',
+  );
+});
+
+test('a query for too many rows is not headlined as a hot key', async () => {
+  const readAll: Handler = (_, { db }) => db.posts.query({ author: 0 });
+  const { headline, remedy } = await measure({ db: { tables, cores: 2 } }, readAll, 15, fill);
+  expect(headline).not.toContain('hot key');
+  expect(remedy).toMatch(/^First .*read fewer rows.*author: 0/);
+});
+
+test('the advice for a call in a loop starts with fewer calls', async () => {
+  const write: Handler = (author, { db }) =>
+    Promise.all(Array.from({ length: 12 }, (_, id) => db.posts.put({ author, id, likes: 0 })));
+  expect((await measure({ db: { tables, cores: 2 } }, write, 2)).remedy).toMatch(/^First .*less often/);
+});
+
+test('an unreachable cache is explained by its timeout, not by demand', async () => {
+  const { explanation, handlers } = await run({
+    parts: { cache: {} },
+    rates: { write: 50 },
+    faults: [{ does: 'vanish', part: 'cache', atMs: 200, forMs: 9_000 }],
+    handlers: () => ({ write: (_, { cache }) => cache.increment('n').catch(() => 0) }),
+    workload: (world) => ({ arrivals: { write: () => world.call('write', 1) } }),
+  });
+  expect(explanation.blame?.how).toMatch(/never arrives.*to Cache has a timeout of 1\ss/);
+  expect(handlers.advice?.text).toContain('until the connection’s timeout');
+  expect(isUnresponsive(explanation, 'cache')).toBe(true);
 });

@@ -21,6 +21,9 @@ const maxPartitions = 32;
 const nameOf = ({ call, handler }: Pick<CallCost, 'call' | 'handler'>): string =>
   `\`${call}\` in \`${handler}\``;
 
+const costOf = ({ name, line }: DemandSource, calls: readonly CallCost[]): CallCost | undefined =>
+  calls.find((call) => nameOf(call) === name && call.line === line);
+
 function labelCall({ body }: Request): WorkLabel {
   const site = (body as Task | undefined)?.site;
   return site ? { name: nameOf(site), line: site.line } : { name: 'Other work' };
@@ -51,11 +54,12 @@ export async function* withDemand(
   maxSlices: number,
 ): AsyncGenerator<number | Provisional, Measurement> {
   if (config.skipsDemand || config.exact?.stopOnMiss) return result;
-  const steps = explainOverload(result, { ...config, faults: config.exact?.faults ?? [] });
+  let calls: CallCost[] | undefined;
+  const savingOf = (source: DemandSource): string | undefined => costOf(source, calls ?? [])?.saving;
+  const steps = explainOverload(result, { ...config, savingOf, faults: config.exact?.faults ?? [] });
   let step = steps.next();
   if (step.done) return result;
   yield { provisional: result };
-  let calls: CallCost[] | undefined;
   while (!step.done) {
     const { design, hasInstantDatabases } = step.value;
     const demand = new DemandMeter(labels, hasInstantDatabases);
@@ -75,7 +79,7 @@ function withCalls(result: Measurement, calls: CallCost[]): Measurement {
   const { explanation, handlers } = result;
   if (!explanation.overloads || !handlers) return result;
   const withReasons = (source: DemandSource): DemandSource => {
-    const cost = calls.find((call) => nameOf(call) === source.name && call.line === source.line);
+    const cost = costOf(source, calls);
     // A row that is too busy has an overload of its own.
     const reasons = cost?.reasons.filter((reason) => !reason.startsWith('locks ')) ?? [];
     return { ...source, reasons };

@@ -34,6 +34,8 @@ export interface FaultInjector {
 export interface RunState {
   readonly components: readonly ComponentState[];
   readonly scanScale: number;
+  /** The handlers' code, in which a cause without a call finds its handler. */
+  readonly source?: string;
   network: Network;
   /** Set in a search. */
   readonly injector: FaultInjector | undefined;
@@ -92,8 +94,6 @@ export const failures = new WeakMap<object, number>();
 export interface Call {
   site: CallSite | undefined;
   step: Step;
-  /** The rows that the replies so far have examined. */
-  examined: number;
   /** The partitions of a database that it is about, unless it reads all of them. */
   partitions?: StoreTask['partitions'];
   send: (task: Task) => Promise<Reply>;
@@ -285,7 +285,7 @@ export class Invocation {
       const failed = (error: Error): void => {
         if (!end()) reject(error);
       };
-      work({ site, step, examined: 0, send: (task) => this.#send(task, site, step) }).then(returned, failed);
+      work({ site, step, send: (task) => this.#send(task, site, step) }).then(returned, failed);
     });
     // A handler need not await a call.
     promise.catch(() => undefined);

@@ -8,9 +8,8 @@ import type { Trail } from './trail.ts';
 export interface Reply {
   value?: unknown;
   kb?: number;
-  /** Of a task without a `size`: the factor on the callee's service time, and the rows that it examined. */
+  /** Of a task without a `size`: the factor on the callee's service time. */
   size?: number;
-  examined?: number;
   /** Of a write to a database: the length of the shard's log, which its replicas now have to reach. */
   position?: number;
   /** For a story. */

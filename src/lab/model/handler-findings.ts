@@ -112,6 +112,8 @@ export interface CallCost {
   share: number;
   /** What makes it expensive, as clauses: `reads all 16 shards, because …`. */
   reasons: string[];
+  /** How to make it cheaper, if it is wasteful: `add an index that serves it`. */
+  saving?: string | undefined;
 }
 
 export interface HandlerFindings {

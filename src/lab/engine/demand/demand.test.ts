@@ -114,6 +114,25 @@ describe('the remedy', () => {
     expectNear(overload.capacity, 100, 8);
   });
 
+  test('lists several changes, and mentions their headroom', () => {
+    const choices = { target: { shards: [1, 2], cores: [1, 2], replicas: [0, 2] } };
+    const parts = behindService({ kind: 'database', cores: 1, readMs: 10 });
+    expect(overloadOf(measure(parts, [], { choices })).remedy).toContain(
+      'shards from 1 to 2, cores from 1 to 2 and replicas from 0 to 2. That includes headroom.',
+    );
+  });
+
+  test('rules out every size only if the demand is certain', () => {
+    const remedyOf = (readMs: number, faults: object[]): string => {
+      const parts = behindService({ kind: 'database', cores: 1, readMs });
+      return overloadOf(measure(parts, faults, { choices: { target: { cores: [1, 2] } } })).remedy;
+    };
+    expect(remedyOf(10, [])).toMatch(/^No size/);
+    expect(remedyOf(1, [{ does: 'slow', part: 'target', times: 10, atMs: 1_000, forMs: 2_000 }])).toMatch(
+      /^Try a larger size/,
+    );
+  });
+
   test('keeps to the sizes that a challenge allows', () => {
     const sizesWith = (max: number): Overload['sizes'] => {
       const choices = { target: { instances: { min: 1, max }, cores: [1, 2] } };

@@ -32,12 +32,20 @@ const settingTitles: Partial<Record<SizeSetting, string>> = {
 
 const maxSources = 5;
 const minShare = 0.01;
+/** The advice starts with a wasteful call if that causes this much of the demand. */
+const dominantShare = 0.5;
+
+/** How to make a call cheaper, if it is wasteful. */
+export type SavingOf = (source: DemandSource) => string | undefined;
 
 interface Context {
   name: string;
   usage: Usage;
   time: Timescale;
   choices: SizeChoices;
+  savingOf: SavingOf | undefined;
+  /** Set if a queue or a fallback may let the design pass with less capacity than the demand. */
+  mayNeedLess: boolean;
 }
 
 /** `related` are the loads that a suggested size must carry, including `load`. */
@@ -46,6 +54,8 @@ export function describeOverload(load: Load, related: readonly Load[], context: 
   const { resource, demand, capacity, hot } = load;
   const utilisationAt = (size: Size): number => Math.max(...related.map((each) => each.utilisationAt(size)));
   const sizes = findSizes(config, context.choices, utilisationAt);
+  const sources = sourcesOf(load);
+  const waste = resource === 'row' ? undefined : findWaste(sources, context);
   return {
     part: id,
     resource,
@@ -54,9 +64,9 @@ export function describeOverload(load: Load, related: readonly Load[], context: 
     unit: resources[resource].unit,
     hotKey: hot?.name,
     sizes,
-    sources: sourcesOf(load),
-    headline: headlineOf(load, context),
-    remedy: remedyOf(load, config, sizes),
+    sources,
+    headline: headlineOf(load, waste, context),
+    remedy: remedyOf(load, waste, sizes, context),
   };
 }
 
@@ -70,7 +80,15 @@ function sourcesOf({ work }: Load): DemandSource[] {
   return sources.filter(({ share }) => share >= minShare).slice(0, maxSources);
 }
 
-function headlineOf(load: Load, { name, usage, time }: Context): string {
+type Waste = DemandSource & { saving: string };
+
+function findWaste([top]: readonly DemandSource[], { savingOf }: Context): Waste | undefined {
+  if (!top || top.share < dominantShare) return undefined;
+  const saving = savingOf?.(top);
+  return saving === undefined ? undefined : { ...top, saving };
+}
+
+function headlineOf(load: Load, waste: Waste | undefined, { name, usage, time }: Context): string {
   const { resource, machine, hot, from, to } = load;
   const utilisation = utilisationOf(load);
   const factor =
@@ -82,13 +100,16 @@ function headlineOf(load: Load, { name, usage, time }: Context): string {
     return `${name} has a hot row: ${hot?.name} gets ${amount} that it can take${period}.`;
   const fault = describeFault(usage, (from + to) >> 1);
   const subject = machine ? `${machine} of ${name}` : name;
-  const hotKey = hot
-    ? ` It has a hot key: ${hot.name} causes ${formatPercent(hot.share)} of that demand.`
-    : '';
   // Such as `Web servers`.
   const isPlural = !machine && name.endsWith('ers');
   const predicate = isPlural ? `need ${amount} that they have` : `needs ${amount} that it has`;
-  return `${subject} ${predicate}${period}${fault}.${hotKey}`;
+  return `${subject} ${predicate}${period}${fault}.${describeOrigin(load, waste)}`;
+}
+
+/** A wasteful call makes any popular key look hot. */
+function describeOrigin({ hot }: Load, waste: Waste | undefined): string {
+  if (waste) return ` Most of that demand comes from ${waste.name}.`;
+  return hot ? ` It has a hot key: ${hot.name} causes ${formatPercent(hot.share)} of that demand.` : '';
 }
 
 function describeFault({ lost, isSlowed }: Usage, interval: number): string {
@@ -98,22 +119,43 @@ function describeFault({ lost, isSlowed }: Usage, interval: number): string {
   return isSlowed[interval] ? ', while a fault slows the work down' : '';
 }
 
-function remedyOf(load: Load, config: Component, sizes: readonly Size[]): string {
+function remedyOf(load: Load, waste: Waste | undefined, sizes: readonly Size[], context: Context): string {
+  const { config } = context.usage.component;
   const changes = sizes.map((size) => describeChange(currentSize(config), size)).join(', or ');
-  const sentences = [explainLimit(load, config, sizes)];
-  if (changes) sentences.push(`Raise ${changes}.`, `Or ${describeReduction(load, config)}.`);
-  else if (load.hot) sentences.push(`Instead, ${describeReduction(load, config)}.`);
-  else sentences.push(`No size that you can choose is enough: ${describeReduction(load, config)}.`);
+  const resize = changes && `${changes}. That includes ${describeMargin(load, config, sizes)}.`;
+  const reduction = describeReduction(load, config);
+  if (waste) {
+    const first = `First make ${waste.name} cheaper: ${waste.saving}.`;
+    const second = load.hot && `If ${load.hot.name} is still too busy, ${reduction}.`;
+    return [first, second, resize && `Otherwise, raise ${resize}`].filter(Boolean).join(' ');
+  }
+  const sentences = [explainLimit(load, config)];
+  if (resize) sentences.push(`Raise ${resize}`, `Or ${reduction}.`);
+  else if (load.hot) sentences.push(`Instead, ${reduction}.`);
+  else if (mayBeOverstated(load, context))
+    sentences.push(`Try a larger size if there is one, or ${reduction}.`);
+  else sentences.push(`No size that you can choose is enough: ${reduction}.`);
   return sentences.filter(Boolean).join(' ');
 }
 
-function explainLimit(load: Load, config: Component, [size]: readonly Size[]): string {
+/** Waiting depends on other components, and the objective may allow a backlog during a part of the run. */
+function mayBeOverstated({ resource, from, to }: Load, { mayNeedLess, usage, time }: Context): boolean {
+  const isWaiting = resource === 'concurrency' || resource === 'workers';
+  return mayNeedLess || isWaiting || to - from < time.intervals || usage.isSlowed.includes(true);
+}
+
+/** Why the suggested size is more than the demand. */
+function describeMargin(load: Load, config: Component, [size]: readonly Size[]): string {
+  const setting = config.kind === 'cache' ? 'nodes' : 'shards';
+  const growth = (size?.[setting] ?? 0) / (currentSize(config)[setting] ?? 1);
+  if (growth <= 2 * utilisationOf(load)) return 'headroom';
+  return `headroom for the busiest of the ${setting}`;
+}
+
+function explainLimit(load: Load, config: Component): string {
   if (load.resource === 'row') return 'More machines will not help, because a row takes one write at a time.';
   const machine = config.kind === 'cache' ? 'node' : 'shard';
   if (load.hot) return `More ${machine}s alone will not help, because a key lives on one ${machine}.`;
-  const setting = `${machine}s` as const;
-  const growth = (size?.[setting] ?? 0) / (currentSize(config)[setting] ?? 1);
-  if (growth > 2 * utilisationOf(load)) return `This work does not divide evenly among ${setting}.`;
   return utilisationOf(load) < 1.05 ? 'So close to its capacity, work waits in long queues.' : '';
 }
 
@@ -131,10 +173,10 @@ function describeReduction({ resource, hot, work }: Load, { kind }: Component): 
 function describeChange(current: Size, size: Size): string {
   const changed = sizeSettings.filter((setting) => size[setting] !== undefined);
   const count = (value = 0): string => formatNumber(value, 7);
-  return changed
-    .map(
-      (setting) =>
-        `${settingTitles[setting] ?? setting} from ${count(current[setting])} to ${count(size[setting])}`,
-    )
-    .join(' and ');
+  const changes = changed.map(
+    (setting) =>
+      `${settingTitles[setting] ?? setting} from ${count(current[setting])} to ${count(size[setting])}`,
+  );
+  const last = changes.pop();
+  return [changes.join(', '), last].filter(Boolean).join(' and ');
 }

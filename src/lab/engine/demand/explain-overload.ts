@@ -10,7 +10,7 @@ import { anySize, type Overload, type SizeChoices } from '../../model/overload.t
 import type { ComponentResult, FailureCause, IntervalResult, SimulationResult } from '../../model/result.ts';
 import { serviceLoads, workerLoad } from './compute-loads.ts';
 import type { DemandMeter, Usage } from './demand-meter.ts';
-import { describeOverload } from './describe-overload.ts';
+import { describeOverload, type SavingOf } from './describe-overload.ts';
 import { seriesOf, utilisationOf, type Load, type Timescale } from './load.ts';
 import { machineLoad, rowLoad } from './store-loads.ts';
 
@@ -22,6 +22,7 @@ interface Settings {
   choices?: Record<string, SizeChoices> | undefined;
   /** Set if the blame must stay on its component, as in a lesson that names it. */
   keepsBlame?: boolean;
+  savingOf?: SavingOf;
 }
 
 /** A run that the caller makes with a `DemandMeter`, under the traffic and the faults of the failed one. */
@@ -108,6 +109,15 @@ function receivesBatches({ parts }: Design, id: string): boolean {
   return batching.some(({ calls }) => calls.some(({ to }) => to === id));
 }
 
+/** Whether a caller can put off its calls to a component, or do without them. */
+function hasPatientCaller({ parts }: Design, id: string): boolean {
+  const callers = Object.values(parts).filter(({ calls }) => calls.some(({ to }) => to === id));
+  return callers.some(
+    ({ kind, calls }) =>
+      kind === 'queue' || calls.some(({ when, optional }) => optional || when === 'fallback'),
+  );
+}
+
 function withEnoughWorkers(design: Design, queues: readonly Overload[]): Design {
   const parts = { ...design.parts };
   for (const { part, sizes, demand } of queues) {
@@ -140,6 +150,8 @@ function findOverloads(meter: DemandMeter, result: Result, settings: Settings): 
       usage,
       time,
       choices: settings.choices?.[id] ?? anySize,
+      savingOf: settings.savingOf,
+      mayNeedLess: !awaited.has(id) || hasPatientCaller(settings.design, id),
     };
     const overloads: Overload[] = [];
     if (row && utilisationOf(row) > limit) overloads.push(describeOverload(row, [row], context));

@@ -43,8 +43,7 @@ export class Session {
       if (isStale) raiseRelevance(call.step, relevance.stale);
       return isStale ? { ...reply, note: 'from a replica that is behind' } : reply;
     };
-    const { value, examined = 0 } = await call.send({ ...this.task(call, read.shard), isStrong, run });
-    call.examined += examined;
+    const { value } = await call.send({ ...this.task(call, read.shard), isStrong, run });
     return value as Row[];
   }
 
@@ -94,8 +93,9 @@ export class Session {
     this.invocation.run.journal.read(step, () => [readOf(table, key, row)]);
   }
 
-  protected reply({ step }: Call, read: Read, copy: Copy): Reply {
+  protected reply({ step, site }: Call, read: Read, copy: Copy): Reply {
     const { rows, examined } = read.run(copy);
+    site?.addRead(examined);
     const { table, key } = read;
     this.invocation.run.journal.read(step, () =>
       key
@@ -109,7 +109,7 @@ export class Session {
       1 +
       readCost.seek * (read.seeks - 1) +
       readCost.row * this.invocation.run.scanScale * Math.max(0, examined - 1);
-    return { value: rows, kb, size, examined };
+    return { value: rows, kb, size };
   }
 
   protected sendWrites(

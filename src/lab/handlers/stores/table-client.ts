@@ -91,12 +91,13 @@ class TableClient implements AnyTable {
       if (call.site?.calls === 1)
         this.#explain(call, plan, [...Object.keys(where as object), ...[settings?.orderBy ?? []].flat()]);
       if (call.site && plan.isRouted) for (const { length } of plan.seeks.values()) call.site.keys += length;
+      if (call.site) call.site.shardsAsked += reads.length;
       const found = await Promise.all(reads);
       const rows = found.length === 1 ? (found[0] as Row[]) : sortAndLimit(plan, found.flat());
       if (rows.length > maxRows)
         throw new LimitError('A query returns at most 10,000 rows: narrow it, or give it a `limit`.');
       this.#session.invocation.run.meter.work += rows.length / 20;
-      call.site?.addQuery(call.examined, rows.length);
+      call.site?.addResult(rows.length);
       return rows;
     };
     return this.#call('query', [where, settings], work);
@@ -223,7 +224,8 @@ class TableClient implements AnyTable {
     const { isRouted, isOrdered, seeks, filters, table, index, fixed, range } = plan;
     const sought = table.indexes[index]?.columns.slice(0, fixed) ?? [];
     const isServed = isOrdered && filters.every((each) => each === range || sought.includes(each.column));
-    if (!isRouted && seeks.size > 1) site.reasons.add(`reads all ${seeks.size} shards${table.partitioning}`);
+    site.readsAllShards = !isRouted && seeks.size > 1;
+    if (site.readsAllShards) site.reasons.add(`reads all ${seeks.size} shards${table.partitioning}`);
     site.whyScan = isServed
       ? ''
       : `, because no key or index of \`${table.name}\` serves ${listOf([...new Set(columns)])}`;

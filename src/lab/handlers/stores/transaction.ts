@@ -125,7 +125,6 @@ export class Transaction extends Session {
     >;
     // A parallel statement of this transaction has written meanwhile, and the commit will run that one first.
     if (reply.writeCount !== this.#writeCount) reply = run();
-    call.examined += reply.examined ?? 0;
     if (this.#accept(call, describe(reply.value as Value), reply.version)) return reply.value as Value;
     call.step.note = 'does not return, because another request has changed what the transaction read';
     return new Promise(() => undefined);

@@ -1,7 +1,8 @@
 /** Turns the trails of a failure into the story that the learner is shown. */
-import type { HandlerStory, StoryRow, StoryStep } from '../../model/handler-findings.ts';
+import type { HandlerStory, StoryCause, StoryRow, StoryStep } from '../../model/handler-findings.ts';
 import type { RunState } from '../invocation.ts';
 import { relevance, type Access, type Step, type Trail } from '../trail.ts';
+import { lineOfCause, lineOfHandler } from './causes/cause-line.ts';
 import type { Finding } from './causes/facts.ts';
 import { findFailedCall } from './causes/faults.ts';
 import { findCause, stepsOf } from './causes/find-cause.ts';
@@ -38,7 +39,7 @@ const maxEvents = 4;
 /** The clock of a story starts again after a gap of this length, so that its times stay short. */
 const longGapMs = 60_000;
 
-export function tellStory({ journal, injector }: RunState, failure: Failure): HandlerStory {
+export function tellStory({ journal, injector, source = '' }: RunState, failure: Failure): HandlerStory {
   const { title, evidence, line, calls } = failure;
   const last = evidence.at(-1);
   // What a write has started can go wrong after its response.
@@ -92,12 +93,14 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const logs = new Set(trails.flatMap((trail) => trail.logs).filter(({ at }) => at <= until));
   const shown = [...steps, ...logs].sort(byTime);
   const opening = Math.max(0, shown.indexOf(finding?.step ?? (steps[decisive] as Step)));
-  const cause = finding && {
-    text: finding.describe(new Phrases(printer, labelOf)),
-    line: finding.step.line,
-    isClue: finding.isClue,
-  };
+  const cause = finding && describeCause(finding, new Phrases(printer, labelOf), source);
   return { title, cause, line, requests, steps: shown.map(describe), decisive: opening };
+}
+
+function describeCause({ describe, step, isClue }: Finding, say: Phrases, source: string): StoryCause {
+  const text = describe(say);
+  const handler = step.handler ?? step.causes[0]?.name ?? '';
+  return { text, line: lineOfCause(step, text) ?? lineOfHandler(source, handler), isClue };
 }
 
 function investigate(

@@ -1,7 +1,7 @@
 import { sum } from '../../../domain/sum.ts';
 import { blameData, blameMissingCall, blameMissingStore } from './data-blame.ts';
 import type { Design } from '../design.ts';
-import type { Activity, Blame, TimeBreakdown, Violation } from '../findings.ts';
+import type { Activity, Blame, Explanation, TimeBreakdown, Violation } from '../findings.ts';
 import { displayName, formatDuration, formatPercent, formatPeriod } from '../format.ts';
 import { isProxy } from '../kinds.ts';
 import { saturatedUtilisation } from './objective.ts';
@@ -180,10 +180,29 @@ function blameTime(
   if (saturated) return saturated;
   if (activity === 'core' && ((result.parts[part]?.busiest ?? 0) > 0.8 || hasPeak(result, part)))
     return describeLoad(design, result, part);
+  const timeout = activity === 'no-response' ? describeTimeout(design, part) : '';
   return {
     part,
-    how: `${group} requests spend ${formatPercent(share)} of their time ${describeActivity(design, part, activity)}.`,
+    how: `${group} requests spend ${formatPercent(share)} of their time ${describeActivity(design, part, activity)}.${timeout}`,
   };
+}
+
+/** The longest that a caller waits for a component. */
+function describeTimeout(design: Design, part: string): string {
+  const callers = Object.entries(design.parts).filter(([, { kind }]) => !isProxy(kind));
+  const [longest] = callers
+    .flatMap(([from, { calls }]) => calls.map((call) => ({ ...call, from })))
+    .filter(({ to }) => behindProxies(design, to) === part)
+    .sort((a, b) => b.timeoutMs - a.timeoutMs);
+  if (!longest) return '';
+  const { from, to, timeoutMs } = longest;
+  return ` The connection from ${displayName(design, from)} to ${displayName(design, to)} has a timeout of ${formatDuration(timeoutMs)}.`;
+}
+
+/** Whether most failed or slow requests have waited for responses that a component never sent. */
+export function isUnresponsive({ failed, slow }: Explanation, part: string): boolean {
+  const [top] = failed.requests >= slow.requests ? failed.spans : slow.spans;
+  return top?.part === part && top.activity === 'no-response';
 }
 
 /** The most saturated of a component and its dependencies, if any is. Queues decouple their callers from the rest. */

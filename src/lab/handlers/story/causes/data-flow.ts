@@ -8,6 +8,7 @@ import {
   mentions,
   countSubjects,
   isCommit,
+  isSameRequest,
   valueIn,
   type Facts,
   type Finding,
@@ -46,6 +47,8 @@ export function* findOverwrites(facts: Facts): Iterable<Finding> {
     const earlier = index.lastBefore(item, step);
     const isShared = written.some((other) => other.item === item && !belongsTo(other.step, [witness]));
     if (!earlier || !isShared || belongsTo(earlier.step, [witness])) continue;
+    const isRepeat = earlier.step.causes.some((trail) => isSameRequest(trail, witness));
+    const input = isRepeat ? 'although it repeats that request, with the same input' : 'for the input';
     yield {
       step,
       related: [earlier.step],
@@ -53,7 +56,7 @@ export function* findOverwrites(facts: Facts): Iterable<Finding> {
       describe: (say) =>
         say.sentences(
           `${say.actor(earlier.step)} ${say.write(earlier)}`,
-          `${say.timeBetween(earlier.step, step)} later, ${say.actor(step)} ${say.write(write, 'it')}, for the input ${say.value(witness.steps[0]?.args?.[0])}`,
+          `${say.timeBetween(earlier.step, step)} later, ${say.actor(step)} ${say.write(write, 'it')}, ${input} ${say.value(witness.steps[0]?.args?.[0])}`,
         ),
     };
   }

@@ -138,6 +138,8 @@ function describeReaction(fault: Step, retry: readonly Step[], say: Phrases): st
   const cleanUp = callsAfter(fault).filter(hasEffect);
   const prefix = cleanUp.length > 0 ? `the handler goes on to ${callsIn(cleanUp)}, and ` : kept;
   const last = retry.findLast((step) => !isCommit(step));
+  if (!last && fault.attempt?.role === 'service' && fault.causes.some(({ isAbandoned }) => isAbandoned))
+    return `${prefix}the client has gone away, so it uses none of its further attempts`;
   if (!last) return `${prefix}the handler does not finish`;
   const effects = retry.filter(hasEffect);
   const refused = retry.find(({ result }) => result?.value === false);
@@ -168,7 +170,7 @@ function describeSuccess(fault: Step, say: Phrases): string | undefined {
     write && say.write(write),
     fault.attempt?.role === 'worker' ? 'acknowledges its messages' : ending,
   ];
-  return `the handler does not pass on any error: it ${say.list(actions.flatMap((action) => action || []))}`;
+  return `the handler carries on: it ${say.list(actions.flatMap((action) => action || []))}`;
 }
 
 /** For a request that was slow or failed: its last failed call, and the crash of that component before it. */

@@ -3,12 +3,16 @@ import type { Stored } from '../../handler-api.ts';
 import { run, type Handler, type Handlers, type Setup } from '../../handlers-fixture.ts';
 import { clockOf } from '../../stores/stores-fixture.ts';
 import type { FaultKind } from '../../workload.ts';
+import { lineTag } from '../../trail.ts';
+import { lineOfHandler } from './cause-line.ts';
 import { formatCause } from '../story-text.ts';
 
 const tables = { rows: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] } };
 const withJob = { db: { tables }, queue: { everyMs: 100, calls: [{ to: 'db' }] } };
 
-interface Case extends Partial<Pick<Setup, 'parts' | 'handlers' | 'tries'>> {
+interface Case extends Partial<
+  Pick<Setup, 'parts' | 'handlers' | 'tries' | 'faults' | 'explore' | 'rates' | 'workload'>
+> {
   /** Resolves to the evidence. */
   play?: (world: Stored) => Promise<Stored[]>;
   /** The story fails only after this fault. */
@@ -71,7 +75,11 @@ async function explain(
   });
   const [story] = result.handlers.stories;
   if (!story) throw new Error('The run has no story.');
-  return { text: story.cause && formatCause(story.cause), opensOn: story.steps[story.decisive]?.code };
+  return {
+    text: story.cause && formatCause(story.cause),
+    opensOn: story.steps[story.decisive]?.code,
+    line: story.cause?.line,
+  };
 }
 
 describe('background work', () => {
@@ -181,6 +189,47 @@ describe('old or missing data', () => {
     );
   });
 
+  test('a CDN keeps a response', async () => {
+    const parts = {
+      users: { calls: [{ to: 'cdn' }] },
+      cdn: { calls: [{ to: 'api' }] },
+      api: { calls: [{ to: 'db' }] },
+      db: { tables },
+    };
+    const read: Handler = (key, { db, cacheFor }) => {
+      cacheFor(5_000);
+      return db.rows.get(key);
+    };
+    const play = (world: Stored) => world.call('read', { id: 1 }).then(() => writeAndRead(1_500)(world));
+    const { text } = await explain({ read }, { parts, play });
+    expect(text).toMatch(/^Cause: .*from the cache of cdn.*keep that response for 5/);
+  });
+
+  test('a failover loses a write', async () => {
+    const { text } = await explain(
+      {},
+      {
+        parts: { db: { tables, replicas: 1, replication: 'async' } },
+        explore: undefined,
+        rates: { write: 20 },
+        faults: [
+          { does: 'lag', kind: 'database', times: 50, atMs: 1_000, forMs: 900 },
+          { does: 'die', kind: 'database', role: 'primary', atMs: 1_900, forMs: 60_000, detectMs: 100 },
+        ],
+        workload(world) {
+          const writes: Stored[] = [];
+          return {
+            arrivals: {
+              write: async () => writes.push(await world.call('write', { id: writes.length, n: 1 })),
+            },
+            audit: async () => world.fail('wrong', 'Lost.', [writes.findLast(({ ok }) => ok)]),
+          };
+        },
+      },
+    );
+    expect(text).toMatch(/^Cause: `write` \(A\) writes with `db.rows.put`, but then/);
+  });
+
   test('a row expires', async () => {
     const handlers: Handlers = { write: (row, { db }) => db.rows.put(row, { ttlMs: 50 }) };
     const { text } = await explain(handlers, { play: writeAndRead(100) });
@@ -252,9 +301,100 @@ describe('faults', () => {
     expect(text).toMatch(/^Cause: .*response is lost.*runs again for the same request.*`n: 5 → 10`/);
   });
 
+  test('a client does not retry, although it has attempts left', async () => {
+    const { text } = await explain({}, { fault: 'crash-without-retry', tries: 3 });
+    expect(text).toContain('the client has gone away');
+  });
+
   test('a retry stops early', async () => {
     const handlers: Handlers = { write: (row, { db }) => db.rows.insert(row) };
     const { text } = await explain(handlers, { fault: 'crash', tries: 2 });
     expect(text).toMatch(/^Cause: After `db.rows.insert`, `write` \(A\) crashes.*the retry gets `false`/);
+  });
+});
+
+const writeTwice = (world: Stored) => Promise.all([1, 1].map((id) => world.call('write', { id, n: 1 })));
+
+describe('messages', () => {
+  const write: Handler = (row, { queue }) => queue.publish(row);
+  const partsWith = (batch: number) => ({
+    db: { tables },
+    queue: { workers: 1, batch, calls: [{ to: 'db' }] },
+  });
+
+  test('a read overtakes a worker', async () => {
+    const handlers = (globals: Stored): Handlers => ({
+      ...rowHandlers,
+      write,
+      queue: () => clockOf(globals).sleep(300),
+    });
+    const { text } = await explain({}, { handlers, parts: partsWith(1) });
+    expect(text).toMatch(/leaves work to a queue.*No worker has finished it/);
+  });
+
+  test('a worker makes one call for a whole batch', async () => {
+    async function play(world: Stored) {
+      const writes = await Promise.all([1, 2, 3, 4].map((id) => world.call('write', { id })));
+      await world.sleep(300);
+      return writes;
+    }
+    const queue: Handler = (_, { db }) => db.rows.get({ id: 1 });
+    const { text } = await explain({ write, queue }, { parts: partsWith(10), play });
+    expect(text).toMatch(/receives a batch of \d messages.*at most once/);
+  });
+});
+
+describe('equal requests', () => {
+  const write: Handler = async ({ id }, { db }) => {
+    const row = await db.rows.get({ id });
+    await db.rows.put({ id, n: (row?.n ?? 0) + 1 });
+  };
+
+  test('a write that changes nothing does not overwrite', async () => {
+    expect((await explain({ write }, { play: writeTwice })).text).toContain('repeats that change');
+  });
+
+  test('the second is called a repeat', async () => {
+    const play = async (world: Stored) => [
+      await world.call('write', { id: 1 }),
+      await world.call('write', { id: 1 }),
+    ];
+    expect((await explain({ write }, { play })).text).toContain('repeats that request, with the same input');
+  });
+
+  test.each([1, 2])('on %i instances', async (instances) => {
+    const parts = { api: { instances, calls: [{ to: 'db' }] }, db: { tables } };
+    const handlers: Handlers = { write: ({ id, n }, { db }) => db.rows.increment({ id }, { n }) };
+    const { text } = await explain(handlers, { parts, play: writeTwice });
+    expect(text?.includes('different processes')).toBe(instances > 1);
+  });
+});
+
+describe('the line of a cause', () => {
+  const handlers = ({ [lineTag]: inLine }: Stored): Handlers => ({
+    read: (key, { db }) => db.rows.get(...inLine(9, key)),
+    write: (row, { db }) => db.transaction(...inLine(3, (tx: Stored) => tx.rows.put(...inLine(4, row)))),
+  });
+
+  test('is that of a write, not of its transaction', async () => {
+    expect((await explain({}, { handlers })).line).toBe(4);
+  });
+
+  test('is that of the call before a crash', async () => {
+    const { text, line } = await explain({}, { handlers, fault: 'crash' });
+    expect(text).toContain(`in line ${line}, \`write\` (A) crashes`);
+  });
+
+  test('is the first of its handler if that makes no call', async () => {
+    const source = [
+      'function list() {}',
+      'export default {',
+      '  async view() {},',
+      '  add: () => 1,',
+      '  list,',
+      '};',
+    ].join('\n');
+    expect(['list', 'view', 'add', 'other'].map((name) => lineOfHandler(source, name))).toEqual([1, 3, 4, 2]);
+    expect((await explain({ read: () => null })).line).toBe(1);
   });
 });

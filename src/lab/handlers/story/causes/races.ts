@@ -72,6 +72,12 @@ function lastReadOf({ step, item }: ItemAccess): ItemAccess | undefined {
   return reads.findLast((read) => read.item === item && /\.(get\w*|query|has)$/.test(read.step.call ?? ''));
 }
 
+function describeEffect(write: ItemAccess, rival: ItemAccess): string {
+  if (!isChange(write)) return 'repeats that change';
+  if (!replaces(write, rival)) return 'writes on top of that change';
+  return write.after === undefined ? 'deletes that change' : 'overwrites that change';
+}
+
 function describeLostUpdate(read: ItemAccess, rival: ItemAccess, write: ItemAccess): Finding {
   const { step } = write;
   const condition = conditionOf(step);
@@ -81,12 +87,10 @@ function describeLostUpdate(read: ItemAccess, rival: ItemAccess, write: ItemAcce
     isComplete: !step.isFault,
     describe(say) {
       const reads = read.before === undefined ? 'does not find' : 'reads';
-      const verb = write.after === undefined ? 'deletes' : 'overwrites';
-      const effect = replaces(write, rival) ? `${verb} that change` : 'writes on top of that change';
       const check = condition ? `, because ${say.value(condition)} still holds` : ' without having seen it';
       return say.sentences(
         `${say.actor(step)} ${reads} ${say.item(read)}${say.inLine(read.step)}, and then ${say.actor(rival.step)} ${say.write(rival, 'it')}`,
-        `with ${say.call(step)}, ${say.actor(step)} ${effect}${check}`,
+        `with ${say.call(step)}, ${say.actor(step)} ${describeEffect(write, rival)}${check}`,
       );
     },
   };

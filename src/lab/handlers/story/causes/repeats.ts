@@ -111,6 +111,9 @@ function* findRepeatedWrites({ written, seen, faults, witness }: Facts, isRetry:
         const item = first.item === write.item ? 'it again' : say.item(write);
         return say.sentences(
           `${say.actor(first.step)} ${say.write(first)}; ${repeat} ${say.write(write, item)}`,
+          !isRetry &&
+            first.step.attempt?.process !== step.attempt?.process &&
+            'the two run in different processes, which share no variables',
         );
       },
     };
