@@ -14,8 +14,12 @@ const tables = {
 };
 
 /** The setup calls it as `read`, the fixture's other operation. */
-const fill: Handler = (_, { db }) =>
-  db.posts.put(Array.from({ length: 200 }, (_, id) => ({ author: 0, id, likes: 0 })));
+const fill: Handler = async (count, { db }) => {
+  for (let id = 0; id < count; id += 100)
+    await db.posts.put(
+      Array.from({ length: 100 }, (_, offset) => ({ author: 0, id: id + offset, likes: 0 })),
+    );
+};
 
 /** Calls a handler 100 times a second with a new number, on stores that are `slowdown` times as slow as usual. */
 async function measure(parts: Stored, write: Handler, slowdown: number, read: Handler = () => null) {
@@ -34,7 +38,7 @@ async function measure(parts: Stored, write: Handler, slowdown: number, read: Ha
     })),
     handlers: () => ({ write, read }),
     workload: (world) => ({
-      setup: () => world.call('read', {}),
+      setup: () => world.call('read', 200),
       arrivals: { write: () => world.call('write', (next += 1)) },
     }),
   });
@@ -95,16 +99,16 @@ test('the advice for a scan starts with an index, and the size comes second', as
 
 test('the rows of a scan are counted although it always times out', async () => {
   const { handlers } = await run({
-    parts: { api: { calls: [{ to: 'db', timeoutMs: 1 }] }, db: { tables, shards: 2 } },
+    parts: { api: { calls: [{ to: 'db', timeoutMs: 10 }] }, db: { tables, shards: 2 } },
     rates: { write: 5, read: 0.01 },
     handlers: () => ({ read: fill, write: (_, { db }) => db.posts.query({ likes: 1 }) }),
     workload: (world) => ({
-      setup: () => world.call('read', {}),
+      setup: () => world.call('read', 4_000),
       arrivals: { write: () => world.call('write', {}) },
     }),
   });
   expect(handlers.calls[0]?.reasons[1]).toContain(
-    'examines 200 rows, because no key or index of `posts` serves `likes`',
+    'examines 4,000 rows, because no key or index of `posts` serves `likes`',
   );
 });
 

@@ -37,8 +37,10 @@ function isObject(value: unknown): value is Record<string, unknown> {
 /** Prints values with their times on the clock of one story. */
 export class ValuePrinter {
   readonly #origin: number;
+  readonly #formatTime: (time: number) => string;
 
-  constructor(origin: number) {
+  constructor(origin: number, formatTime = (time: number): string => `at ${formatStoryTime(time - origin)}`) {
+    this.#formatTime = formatTime;
     this.#origin = origin;
   }
 
@@ -109,7 +111,7 @@ export class ValuePrinter {
   #number(value: number): string {
     if (value === Number.MAX_SAFE_INTEGER) return 'MAX_SAFE_INTEGER';
     const sinceOrigin = value - this.#origin;
-    return Math.abs(sinceOrigin) < timeRangeMs ? `‹at ${formatStoryTime(sinceOrigin)}›` : print(value);
+    return Math.abs(sinceOrigin) < timeRangeMs ? `‹${this.#formatTime(value)}›` : print(value);
   }
 }
 

@@ -20,6 +20,8 @@ export interface Failure {
   at?: number;
   /** The zero of the story's clock, if that is not to be one of its steps. */
   origin?: number;
+  /** Prints a timestamp in a value, if not as the time since `origin`. */
+  formatTime?: (time: number) => string;
   isException?: boolean;
   /** Of an exception. */
   line?: number | undefined;
@@ -62,7 +64,7 @@ export function tellStory({ journal, injector, source = '' }: RunState, failure:
     failure.origin ??
     steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ??
     0;
-  const printer = new ValuePrinter(origin);
+  const printer = new ValuePrinter(origin, failure.formatTime);
   const requests = trails.map(({ name, isJob }, index) => ({
     label: String.fromCharCode(65 + index),
     name,
