@@ -46,6 +46,8 @@ test('requests are tried offline, survive mistakes, and run again after an edit'
   await sendRequest(page, 'create', '{ text');
   await expect(panel).toContainText('The input must be JSON');
   await sendRequest(page, 'create', '{ "text": "loop" }');
+  await expect(panel).toContainText('input.ttlMs must be a number, but is missing');
+  await sendRequest(page, 'create', '{ "text": "loop", "ttlMs": 60000 }');
   await expect(panel).toContainText('endless loop');
   await sendRequest(page, 'view');
   await expect(requests.first()).toContainText('→ "Hello"');

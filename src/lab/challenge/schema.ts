@@ -1,7 +1,7 @@
 /** The files of a challenge. `content/guide/challenges.md` explains them. */
-import type { InputTypes } from '../handlers/console/input-type.ts';
 import { isRecord } from '../../domain/is-record.ts';
 import { z } from '../../domain/zod.ts';
+import type { InputTypes } from '../handlers/console/input-type.ts';
 import { componentId } from '../model/call.ts';
 import { changeSchema, faultSchema, objectiveSchema } from '../model/design.ts';
 import { kinds } from '../model/kinds.ts';

@@ -9,6 +9,7 @@ import { buildResult } from '../engine/metrics/build-result.ts';
 import type { HandlerStory, SearchSummary } from '../model/handler-findings.ts';
 import type { SimulationResult } from '../model/result.ts';
 import { Deployment } from './deployment.ts';
+import { epoch } from './epoch.ts';
 import { addFindings, addSearchFindings, tellHistory, type EndedRun, type Stop } from './findings.ts';
 import { HandlerDispatcher } from './handler-dispatcher.ts';
 import { HandlerRandom } from './handler-random.ts';
@@ -26,8 +27,6 @@ import type { Script, Story, Workload } from './workload.ts';
 import { createWorld } from './world.ts';
 import { DesignError, Users } from './users.ts';
 
-/** 15 January 2026, noon UTC. */
-const epoch = 1_768_478_400_000;
 const warmUpMs = 1_000;
 const defaultSettleMs = 3_000;
 

@@ -12,6 +12,7 @@ import type { Design } from '../../lab/model/design.ts';
 import { loadChallenges } from './challenges.ts';
 import { completeExamples } from './example-inputs.ts';
 import { examplesFromTypes } from './examples-from-types.ts';
+import { inputTypesOf } from './input-types.ts';
 
 const loaded = (await loadChallenges()).filter(({ challenge }) => challenge.handlers);
 const bySlug = new Map(loaded.map((each) => [each.challenge.slug, each]));
@@ -43,8 +44,9 @@ test.each([...bySlug])(
   'the examples of %s build on each other, in every reference',
   async (slug, { challenge, references }) => {
     const examples = Object.entries(challenge.handlers?.examples ?? {});
+    const inputTypes = inputTypesOf(challenge.handlers?.api ?? '');
     const actions = examples.flatMap(([operation, input]): Action[] => [
-      { operation, input: JSON.stringify(input) },
+      { operation, input: JSON.stringify(input), inputType: inputTypes[operation] },
       { advanceMs: 1_000 },
     ]);
     expect(examples.length).toBeGreaterThan(1);

@@ -1,11 +1,13 @@
 import { useId, useState } from 'preact/hooks';
 import type { Examples } from '../../../lab/challenge/schema.ts';
 import type { SendAction } from '../../../lab/handlers/console/actions.ts';
+import type { InputTypes } from '../../../lab/handlers/console/input-type.ts';
 import { findInputProblem, formatJson } from '../../../lab/handlers/console/input.ts';
 import { InlineCode } from '../../ui/inline-code.tsx';
 
 interface RequestFormProps {
   examples: Examples;
+  inputTypes: InputTypes;
   onSend: (request: SendAction) => void;
 }
 
@@ -18,7 +20,7 @@ function hintFor(example: string): string {
 }
 
 /** An operation and its input. Each operation keeps what was typed for it. */
-export function RequestForm({ examples, onSend }: RequestFormProps) {
+export function RequestForm({ examples, inputTypes, onSend }: RequestFormProps) {
   const operations = Object.keys(examples);
   const [operation, setOperation] = useState(operations[0] ?? '');
   const [drafts, setDrafts] = useState<ReadonlyMap<string, string>>(new Map());
@@ -31,9 +33,10 @@ export function RequestForm({ examples, onSend }: RequestFormProps) {
     event.preventDefault();
     // An empty field shows the example again.
     const text = input.trim() || example;
-    const found = findInputProblem(text);
+    const inputType = inputTypes[operation];
+    const found = findInputProblem(text, inputType);
     setProblem(found);
-    if (found === undefined) onSend({ operation, input: text });
+    if (found === undefined) onSend({ operation, input: text, inputType });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
@@ -70,7 +73,7 @@ export function RequestForm({ examples, onSend }: RequestFormProps) {
       />
       <button class="button">Send</button>
       <p id={hintId} class={problem ? 'try-problem' : 'try-note'} aria-live="polite">
-        {problem ?? <InlineCode text={hintFor(example)} />}
+        <InlineCode text={problem ?? hintFor(example)} />
       </p>
     </form>
   );

@@ -3,19 +3,16 @@ import { Button } from '../../../figures/parts/button.tsx';
 import { admit } from '../../../lab/challenge/admit.ts';
 import { normalScenario, scenarioRun } from '../../../lab/challenge/judge.ts';
 import type { Challenge, Parts } from '../../../lab/challenge/schema.ts';
-import {
-  maxActions,
-  type Action,
-  type CallFault,
-  type Outcome,
-} from '../../../lab/handlers/console/actions.ts';
+import { maxActions, type Action, type CallFault } from '../../../lab/handlers/console/actions.ts';
+import { formatClock } from '../../../lab/handlers/console/clock.ts';
 import { displayName } from '../../../lab/model/format.ts';
 import { sheetOf, sizeProblem } from '../challenge/challenge-sheet.ts';
 import { message } from '../handlers/findings.tsx';
 import { DataBrowser } from './data-browser.tsx';
 import { EntryDetails } from './entry-details.tsx';
+import type { Entry, EntryOutcome } from './replayer.ts';
 import { RequestForm } from './request-form.tsx';
-import { useReplay, type Entry } from './use-replay.ts';
+import { useReplay } from './use-replay.ts';
 import './try-panel.css';
 
 interface TryPanelProps {
@@ -34,19 +31,13 @@ const advances = new Map([
   [86_400_000, '1 day'],
 ]);
 
-/** Such as `24:00:01.5`, so that a second still shows after a day. */
-function formatClock(ms: number): string {
-  const hours = Math.floor(ms / 3_600_000);
-  const minutesAndSeconds = new Date(ms).toISOString().slice(14, 21);
-  return `${hours}:${minutesAndSeconds}`;
-}
-
 function titleOf(entry: Entry): string {
   return 'operation' in entry ? entry.operation : `Clock +${advances.get(entry.advanceMs)}`;
 }
 
-function resultOf(outcome: Outcome | undefined): string {
-  if (!outcome) return '…';
+function resultOf(outcome: EntryOutcome | undefined): string {
+  if (!outcome) return 'running…';
+  if (outcome.isSkipped) return 'not run';
   const { problem, response } = outcome;
   if (problem) return '→ error';
   if (!response) return '';
@@ -70,7 +61,11 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
   const problem = rejection === undefined ? replay.problem : { text: rejection };
   // What an earlier design did would contradict the message.
   const end = problem ? undefined : replay.end;
-  const outcomeOf = ({ id }: Entry): Outcome | undefined => (problem ? undefined : replay.outcomes.get(id));
+  const outcomeOf = ({ id }: Entry): EntryOutcome | undefined =>
+    problem ? undefined : replay.outcomes.get(id);
+  const isOutdated = (entry: Entry): boolean => !problem && replay.outdated.includes(entry);
+  const isRerunning = entries.some(isOutdated);
+  const hasThirdParty = end?.listings.some(({ unit }) => unit === 'call');
   const isFull = entries.length >= maxActions;
   const latest = entries.at(-1);
 
@@ -93,8 +88,12 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
   };
 
   return (
-    <div class="try">
-      <RequestForm examples={challenge.handlers?.examples ?? {}} onSend={add} />
+    <div class="try" data-rerunning={isRerunning}>
+      <RequestForm
+        examples={challenge.handlers?.examples ?? {}}
+        inputTypes={challenge.handlers?.inputTypes ?? {}}
+        onSend={add}
+      />
       <div class="try-row" role="group" aria-label="Clock">
         <span class="try-clock">
           <b>Clock</b> {end && formatClock(end.clockMs)}
@@ -113,7 +112,13 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
         {!problem && !latest && (
           <p class="try-note">Your design starts without data. When you edit it, your requests run again.</p>
         )}
+        {hasThirdParty && (
+          <p class="try-note">
+            External services never call your API here: send any webhooks or callbacks yourself.
+          </p>
+        )}
         <p class="visually-hidden">
+          {isRerunning && 'Running your requests again.'}
           {latest && !replay.isBusy && `${titleOf(latest)} ${resultOf(outcomeOf(latest))}`}
         </p>
       </div>
@@ -125,7 +130,7 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
         tabIndex={-1}
       >
         {entries.toReversed().map((entry) => (
-          <li key={entry.id}>
+          <li key={entry.id} data-outdated={isOutdated(entry)}>
             <button
               type="button"
               class="try-summary"
@@ -134,6 +139,7 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
             >
               <b>{titleOf(entry)}</b> {entry.fault && <i>with a fault </i>}
               <span class="try-input">{'input' in entry && entry.input}</span>{' '}
+              {isOutdated(entry) && <b>running again… </b>}
               <samp>{problem ? 'not run' : resultOf(outcomeOf(entry))}</samp>
             </button>
             {entry.id === openId && (

@@ -1,70 +1,48 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import type { RunConfig } from '../../../lab/engine/measure.ts';
-import type { Action, Outcome, Replay } from '../../../lab/handlers/console/actions.ts';
 import { loadSandbox } from '../handlers/run-handlers.ts';
+import { countShared, isSameJob, Replayer, type Entry, type Play, type ReplayState } from './replayer.ts';
 
-/** An action in the learner's list. */
-export type Entry = Action & { id: number };
-
-interface ReplayState {
-  /** The design and the entries that this is the answer to. */
-  key?: string;
-  /** By the ID of the entry. */
-  outcomes: ReadonlyMap<number, Outcome>;
-  end?: Replay;
-  /** Why nothing could run. The rest is then from the replay before. */
-  problem?: Outcome['problem'];
+interface ShownReplay extends ReplayState {
+  isBusy: boolean;
+  /** The entries whose outcomes are from an earlier design or list. */
+  outdated: readonly Entry[];
 }
 
-/** Replays the entries whenever they or the design change. Without `run`, it keeps the last result. */
+function playInSandbox(onLoadError: (text: string | undefined) => void): Play {
+  return async (config, signal) => {
+    const sandbox = await loadWithRetry('The simulation', loadSandbox, onLoadError, signal);
+    if (!sandbox) return { failure: 'The simulation could not be loaded.', isFault: true };
+    onLoadError(undefined);
+    return sandbox.replayInSandbox(sandbox.engine, config, sandbox.workerRuntime(), signal);
+  };
+}
+
+/** Replays the entries whenever they or the design change. Without `config`, it keeps the last result. */
 export function useReplay(
-  run: RunConfig | undefined,
+  config: RunConfig | undefined,
   entries: readonly Entry[],
   isActive: boolean,
-): ReplayState & { isBusy: boolean } {
-  const designKey = useMemo(() => JSON.stringify(run ?? null), [run]);
-  const key = designKey + JSON.stringify(entries);
+): ShownReplay {
+  const designKey = useMemo(() => JSON.stringify(config), [config]);
+  const run = useMemo(() => config, [designKey]);
+  const job = run && { run, entries };
   const [state, setState] = useState<ReplayState>({ outcomes: new Map() });
-  // An endless loop takes seconds to detect, so its entry is left out until the design changes.
-  const fatal = useMemo(() => new Map<Entry, Outcome>(), [designKey]);
+  const [loadError, setLoadError] = useState<string>();
+  const replayer = useMemo(() => new Replayer(playInSandbox(setLoadError), setState), []);
 
   useEffect(() => {
-    if (!run || !isActive || key === state.key) return undefined;
-    const controller = new AbortController();
-    const { signal } = controller;
-    const onError = (text: string): void => setState((last) => ({ ...last, problem: { text } }));
-    const replay = async (): Promise<void> => {
-      const sandbox = await loadWithRetry('The simulation', loadSandbox, onError, signal);
-      if (!sandbox) return;
-      const actions = entries.filter((entry) => !fatal.has(entry));
-      const end = await sandbox.replayInSandbox(
-        sandbox.engine,
-        { ...run, actions },
-        sandbox.workerRuntime(),
-        signal,
-      );
-      if (signal.aborted) return;
-      if (!('failure' in end)) {
-        const outcomeOf = (entry: Entry): Outcome =>
-          fatal.get(entry) ?? (end.outcomes[actions.indexOf(entry)] as Outcome);
-        return setState({
-          key,
-          end,
-          outcomes: new Map(entries.map((entry) => [entry.id, outcomeOf(entry)])),
-        });
-      }
-      const problem = { text: end.failure, line: end.line };
-      const culprit = end.isFault ? undefined : actions[end.action ?? -1];
-      if (!culprit) return setState((last) => ({ ...last, key, problem }));
-      const outcome: Outcome = { problem, faults: [], notes: [] };
-      fatal.set(culprit, outcome);
-      setState((last) => ({ end: last.end, outcomes: new Map(last.outcomes).set(culprit.id, outcome) }));
-      await replay();
-    };
-    void replay();
-    return () => controller.abort();
-  }, [key, isActive]);
+    if (job && isActive) replayer.request(job);
+    else replayer.stop();
+  }, [run, entries, isActive]);
+  useEffect(() => () => replayer.stop(), []);
 
-  return { ...state, isBusy: run !== undefined && key !== state.key };
+  const designProblem = state.job?.run === run ? state.problem : undefined;
+  return {
+    ...state,
+    problem: loadError === undefined ? designProblem : { text: loadError },
+    isBusy: job !== undefined && !isSameJob(job, state.job),
+    outdated: entries.slice(countShared(job, state.job)).filter(({ id }) => state.outcomes.has(id)),
+  };
 }

@@ -1,6 +1,7 @@
 /** What a learner does in the tab _Try_, and what comes of it. All of it is plain JSON. */
 import type { RunConfig } from '../../engine/measure.ts';
 import type { HandlerStory } from '../../model/handler-findings.ts';
+import type { InputType } from './input-type.ts';
 
 /** Every action replays those before it, so their number is limited. */
 export const maxActions = 50;
@@ -18,6 +19,8 @@ export interface SendAction {
   operation: string;
   /** JSON, with the variables of `input.ts`. */
   input: string;
+  /** What the API declares. Without it, any input is sent. */
+  inputType?: InputType | undefined;
 }
 
 export type Action = (SendAction | { advanceMs: number }) & { fault?: CallFault | undefined };

@@ -2,10 +2,13 @@
  * The input of a request: JSON in which a whole string can be a variable. `{{create.id}}` is resolved in each replay,
  * because an edit or a fault changes the IDs that handlers draw.
  */
+import { isRecord } from '../../../domain/is-record.ts';
 import { createFile, measure } from '../values.ts';
+import { findTypeProblem, unresolved, type InputType } from './input-type.ts';
 
 const maxInputLength = 20_000;
 const fileKb = 500;
+const variable = /^\{\{(.+)\}\}$/;
 
 export interface Variables {
   now: number;
@@ -15,12 +18,13 @@ export interface Variables {
 
 export const exampleFile = (): unknown => createFile(fileKb);
 
-/** Why a text cannot be sent, as a sentence. */
-export function findInputProblem(text: string): string | undefined {
+/** Why a text cannot be sent, as a sentence. The values of its variables are checked later, by `readInput`. */
+export function findInputProblem(text: string, type?: InputType): string | undefined {
   if (text.length > maxInputLength) return 'The input is too long: the limit is 20,000 characters.';
   try {
     measure(JSON.parse(text), { what: 'The input', maxKb: Infinity });
-    return undefined;
+    const input = parse(text, (each) => (variable.test(each) ? unresolved : each));
+    return findApiProblem(input, type);
   } catch (error) {
     const { message } = error as Error;
     if (!(error instanceof SyntaxError)) return message;
@@ -29,17 +33,28 @@ export function findInputProblem(text: string): string | undefined {
 }
 
 /** Throws an error whose message is a sentence for the learner. */
-export function readInput(text: string, variables: Variables): unknown {
+export function readInput(text: string, variables: Variables, type?: InputType): unknown {
   const problem = findInputProblem(text);
   if (problem !== undefined) throw new Error(problem);
-  return JSON.parse(text, (_, value: unknown) =>
-    typeof value === 'string' ? resolve(value, variables) : value,
-  );
+  const input = parse(text, (each) => resolve(each, variables));
+  const apiProblem = findApiProblem(input, type);
+  if (apiProblem !== undefined) throw new Error(apiProblem);
+  return input;
+}
+
+function parse(json: string, readString: (text: string) => unknown): unknown {
+  return JSON.parse(json, (_, value: unknown) => (typeof value === 'string' ? readString(value) : value));
+}
+
+/** An upload or a download does not go to a handler. */
+function findApiProblem(input: unknown, type: InputType | undefined): string | undefined {
+  const isTransfer = isRecord(input) && ('PUT' in input || 'GET' in input);
+  return type && !isTransfer ? findTypeProblem(input, type) : undefined;
 }
 
 /** A text that names no variable stays as it is. */
 function resolve(text: string, { now, results }: Variables): unknown {
-  const expression = /^\{\{(.+)\}\}$/.exec(text)?.[1]?.replaceAll(' ', '') ?? '';
+  const expression = variable.exec(text)?.[1]?.replaceAll(' ', '') ?? '';
   if (/^now([+-]\d+)?$/.test(expression)) return Math.floor(now) + Number(expression.slice('now'.length));
   if (expression === 'file') return exampleFile();
   const [operation = '', ...path] = expression.split('.');

@@ -12,6 +12,7 @@ import type { HandlerTask } from '../task.ts';
 import { codeName } from '../values.ts';
 import type { Script, ThirdPartyMethod } from '../workload.ts';
 import type { Listing } from './actions.ts';
+import { formatClock, withClockTimes } from './clock.ts';
 import { formatJson } from './input.ts';
 
 const maxRows = 200;
@@ -19,7 +20,7 @@ const maxCellLength = 400;
 
 type Methods = Record<string, ThirdPartyMethod<(input: unknown) => unknown>>;
 
-const cell = (value: unknown): string => formatJson(value, maxCellLength);
+const cell = (value: unknown): string => withClockTimes(formatJson(value, maxCellLength));
 const timeLeft = (at: number, now: number): string => (at === Infinity ? '' : formatStoryTime(at - now));
 const messageRows = ({ input }: HandlerTask, state: string): string[][] =>
   (input as unknown[]).map((message) => [cell(message), state]);
@@ -42,7 +43,7 @@ export class ContentsRecorder {
             ignoreAsRepeat();
           });
           this.#handledBy(party).unshift([
-            formatStoryTime(clockMs()),
+            formatClock(clockMs()),
             `${name}(${cell(input)})`,
             cell(output),
             remark,
@@ -57,7 +58,7 @@ export class ContentsRecorder {
 
   noteDelivery({ role, handler, task }: Invocation, clockMs: number): void {
     if (role !== 'worker') return;
-    const state = `${task.isRepeated ? 'redelivered' : 'delivered'} at ${formatStoryTime(clockMs)}`;
+    const state = `${task.isRepeated ? 'redelivered' : 'delivered'} at ${formatClock(clockMs)}`;
     this.#handledBy(handler).unshift(...messageRows(task, state));
   }
 

@@ -144,9 +144,9 @@ export class ManualSystem {
   }
 
   /** Throws if the input or the diagram does not allow the request. */
-  #start({ operation, input: text }: SendAction): Trail {
+  #start({ operation, input: text, inputType }: SendAction): Trail {
     const { state, users } = this.#run;
-    const input = readInput(text, { now: state.now(), results: this.#results });
+    const input = readInput(text, { now: state.now(), results: this.#results }, inputType);
     const { PUT, GET } = isRecord(input) ? input : {};
     if (PUT !== undefined) void users.transfer(operation, PUT as string, { content: exampleFile() });
     else if (GET !== undefined) void users.transfer(operation, GET as string, undefined);

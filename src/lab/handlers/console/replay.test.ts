@@ -3,6 +3,7 @@ import type { Parts } from '../../challenge/schema.ts';
 import type { Code } from '../handler-run.ts';
 import { configOf, resultOf, type Setup } from '../handlers-fixture.ts';
 import type { Action, Replay } from './actions.ts';
+import type { InputType } from './input-type.ts';
 import { replayActions } from './replay.ts';
 
 const dayMs = 86_400_000;
@@ -111,7 +112,7 @@ test('a day skips most runs of a job and says so, but delivers a delayed message
   expect(listings[0]?.rows).toContainEqual(['"hello"', '1']);
   expect(listings[1]?.rows).toEqual([
     ['"hello"', 'due in 3 days'],
-    ['"hello"', 'delivered at 12 h'],
+    ['"hello"', expect.stringContaining('delivered at 12:00:00.')],
   ]);
 });
 
@@ -123,4 +124,31 @@ test('endless background work stops the clock', async () => {
   const { outcomes, clockMs } = await replay({}, handlers, [write, { advanceMs: dayMs }]);
   expect(outcomes[1]?.notes.join()).toContain('The clock stopped after');
   expect(clockMs).toBeLessThan(dayMs);
+});
+
+test('the value of a variable is checked against the API before the handler runs', async () => {
+  const inputType: InputType = { kind: 'object', fields: { text: { kind: 'string' } }, required: ['text'] };
+  const { outcomes } = await replay({ db: withNotes }, notes, [
+    { operation: 'write', input: '{ "text": "{{now}}" }', inputType },
+  ]);
+  expect(outcomes[0]?.problem).toEqual({ text: expect.stringContaining('`input.text` must be a string') });
+});
+
+test('a timestamp reads the same in the data and in a later trace, which shows a read once', async () => {
+  const handlers: Setup['handlers'] = () => ({
+    write: (input, { cache }) => cache.set('a', input),
+    read: (_, { cache }) => cache.get('a'),
+  });
+  const times = send('write', { to: '{{now + 60001}}', from: '{{now - 5}}', id: '1768478460001' });
+  const { outcomes, listings } = await replay({ cache: {} }, handlers, [
+    times,
+    { advanceMs: 1_000 },
+    send('read'),
+  ]);
+  expect(listings[0]?.rows[0]?.[1]).toBe(
+    '{ "to": ‹0:01:00.001›, "from": ‹-0:00:00.005›, "id": "1768478460001" }',
+  );
+  const step = outcomes[2]?.story?.steps[1];
+  expect(step?.result).toContain('to: ‹0:01:00.001›');
+  expect(step?.rows).toEqual([]);
 });

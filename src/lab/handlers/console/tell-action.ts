@@ -1,5 +1,6 @@
 /** The story of one action, and the calls in it that the learner can make fail. */
 import { plural } from '../../../domain/text.ts';
+import type { StoryRow, StoryStep } from '../../model/handler-findings.ts';
 import type { Stop } from '../findings.ts';
 import type { Invocation, RunState } from '../invocation.ts';
 import { faultRules } from '../search/faults.ts';
@@ -7,6 +8,7 @@ import type { SentCall } from '../search/injector.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { Step, Trail } from '../trail.ts';
 import type { CallFault, Outcome } from './actions.ts';
+import { formatTimestamp } from './clock.ts';
 
 const maxLanes = 5;
 const maxStepsPerLane = 60;
@@ -39,9 +41,23 @@ export function tellAction(state: RunState, activity: Activity): Outcome {
     const cut = steps.splice(maxStepsPerLane / 2, steps.length - maxStepsPerLane);
     if (cut.length > 0) notes.push(`Left out: ${plural(cut.length, 'step')} in the middle of \`${name}\`.`);
   }
-  const story = tellStory(state, { title: '', evidence, calls, origin, isAboutData: false });
+  const story = tellStory(state, {
+    title: '',
+    evidence,
+    calls,
+    origin,
+    isAboutData: false,
+    formatTime: formatTimestamp,
+  });
+  for (const step of story.steps) step.rows = step.rows?.filter((row) => !repeatsResult(row, step));
   const shown = story.steps.flatMap(({ call }) => calls[call ?? -1] ?? []);
   return { story, notes, faults: shown.flatMap((call) => faultsAt(call, calls)) };
+}
+
+/** Whether a step has read only this row, and its result shows the same values. */
+function repeatsResult({ isWrite, before, after }: StoryRow, { rows, result }: StoryStep): boolean {
+  const values = Object.values({ ...before, ...after });
+  return !isWrite && rows?.length === 1 && values.every((value) => result?.includes(value));
 }
 
 /** The most telling first. A job that only polls is left out of a request's story. */
