@@ -62,4 +62,11 @@ test('requests are tried offline, survive mistakes, and run again after an edit'
   await expect(panel).toContainText('Clock 0:00:00.0');
   await panel.getByRole('button', { name: 'Restore' }).click();
   await expect(requests).toHaveCount(4);
+
+  await context.setOffline(false);
+  await page.reload();
+  await submitButton(page).waitFor();
+  await page.getByRole('tab', { name: 'Try' }).click();
+  await expect(requests.nth(1)).toContainText('→ "loop"');
+  await expect(requests.last()).toContainText('with a fault');
 });

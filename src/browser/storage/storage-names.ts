@@ -68,6 +68,7 @@ export const keyAreas = {
   // Drafts, which last as long as the tab.
   snippet: 'session', // <page>:<original text>: an earlier release's edit, which is moved to `cell`
   request: 'session', // <kata>: the request being written
+  tried: 'session', // <page>: the list in a design's tab Try
   editor: 'session', // <kata or snippet>: caret and scroll position
 
   'warm-up': 'local', // the last day on which a main button was followed after a return

@@ -12,6 +12,7 @@ import { DataBrowser } from './data-browser.tsx';
 import { EntryDetails } from './entry-details.tsx';
 import type { Entry, EntryOutcome } from './replayer.ts';
 import { RequestForm } from './request-form.tsx';
+import { useEntries } from './use-entries.ts';
 import { useReplay } from './use-replay.ts';
 import './try-panel.css';
 
@@ -46,7 +47,8 @@ function resultOf(outcome: EntryOutcome | undefined): string {
 
 /** Lets the learner send requests to their design, advance its clock and look at its data. */
 export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps) {
-  const [entries, setEntries] = useState<readonly Entry[]>([]);
+  const { examples = {}, inputTypes = {} } = challenge.handlers ?? {};
+  const [entries, setEntries] = useEntries(inputTypes);
   const [openId, setOpenId] = useState<number>();
   const [beforeReset, setBeforeReset] = useState<readonly Entry[]>();
   const lastId = useRef(0);
@@ -89,11 +91,7 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
 
   return (
     <div class="try" data-rerunning={isRerunning}>
-      <RequestForm
-        examples={challenge.handlers?.examples ?? {}}
-        inputTypes={challenge.handlers?.inputTypes ?? {}}
-        onSend={add}
-      />
+      <RequestForm examples={examples} inputTypes={inputTypes} onSend={add} />
       <div class="try-row" role="group" aria-label="Clock">
         <span class="try-clock">
           <b>Clock</b> {end && formatClock(end.clockMs)}
