@@ -5,6 +5,7 @@ import type { ChallengePage, NextStep } from '../../client/lab/challenge/page-da
 import { labKatas } from '../../loaders/bundles/lab-scene.ts';
 import { sealSuites } from '../../loaders/bundles/seal.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
+import { withInputTypes } from '../../loaders/challenges/input-types.ts';
 import { judgeIdOf } from '../../loaders/challenges/judge-id.ts';
 import { editorHelpUrl } from './editor-help.ts';
 
@@ -36,7 +37,7 @@ export async function challengePage(
     Object.keys(parts).some((id) => !challenge.start[id]),
   );
   return {
-    challenge,
+    challenge: withInputTypes(challenge),
     scenarios: { sealed: Buffer.from(bytes).toString('base64'), key },
     judgeId: await judgeIdOf(challenge, publicScenarios),
     isCodeOnly: challenge.investigation === 'review' && !addsComponents,

@@ -69,7 +69,7 @@ export function useSavedDesign(challenge: Challenge, slug = challengeId(challeng
 
 const typingPauseMs = 600;
 
-/** The current code. A change renders the caller again only once the learner pauses. */
+/** The current code. A change renders the caller again only once the learner pauses or leaves the editor. */
 export function useSettled(code: ReadonlySignal<string>): string {
   const [, settle] = useState<string>();
   useEffect(() => {
@@ -78,7 +78,10 @@ export function useSettled(code: ReadonlySignal<string>): string {
       clearTimeout(timer);
       timer = setTimeout(settle, typingPauseMs, text);
     });
+    const flush = (): void => settle(code.peek());
+    addEventListener('focusout', flush);
     return () => {
+      removeEventListener('focusout', flush);
       clearTimeout(timer);
       stop();
     };
