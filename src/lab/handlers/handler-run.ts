@@ -83,6 +83,7 @@ export class HandlerRun {
     const state: RunState = {
       components: sim.components,
       scanScale: program.scanScale,
+      source: program.handlers,
       network: this.#instant,
       injector: history?.injector,
       journal: new Journal(now),

@@ -35,7 +35,7 @@ export interface RunState {
   readonly components: readonly ComponentState[];
   readonly scanScale: number;
   /** The handlers' code, in which a cause without a call finds its handler. */
-  readonly source?: string;
+  readonly source: string;
   network: Network;
   /** Set in a search. */
   readonly injector: FaultInjector | undefined;

@@ -41,7 +41,7 @@ const maxEvents = 4;
 /** The clock of a story starts again after a gap of this length, so that its times stay short. */
 const longGapMs = 60_000;
 
-export function tellStory({ journal, injector, source = '' }: RunState, failure: Failure): HandlerStory {
+export function tellStory({ journal, injector, source }: RunState, failure: Failure): HandlerStory {
   const { title, evidence, line, calls } = failure;
   const last = evidence.at(-1);
   // What a write has started can go wrong after its response.
