@@ -151,6 +151,7 @@ test('fault injection shows the fault behind a swallowed error, and counts its r
     .getByRole('button', { name: /Every fault.* next stage/ })
     .click({ timeout: 90_000 });
   const currentStep = testList(page).getByRole('option', { selected: true });
+  await expect(page.getByRole('tabpanel', { name: 'Results' })).toContainText('also passed “Scale it”');
   await expect(currentStep).toContainText(/objects\.put.*fails, and has no effect/);
   await expect(currentStep).toBeInViewport({ ratio: 0.99 });
 

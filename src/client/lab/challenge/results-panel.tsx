@@ -78,7 +78,7 @@ export function ResultsPanel(props: ResultsPanelProps) {
 function FurtherStages({ page, submission, outcome }: ResultsPanelProps) {
   if (!submission) return null;
   const stages = page.challenge.handlers?.stages ?? [];
-  const further = stages.slice(countStages(submission.earlier ?? []) + 1, outcome.passed);
+  const further = stages.slice(countStages(submission.earlier) + 1, outcome.passed);
   if (further.length === 0) return null;
   const titles = new Intl.ListFormat('en-GB').format(further.map(({ title }) => `“${title}”`));
   return <p>Submit continues until a stage fails, and this design also passed {titles}.</p>;
