@@ -105,7 +105,7 @@ export class Replayer {
     const outcomes = new Map<number, EntryOutcome>();
     for (const { culprit, problem, skipped } of this.#crashes) {
       outcomes.set(culprit.id, { problem, faults: [], notes: [] });
-      const text = `${problem?.text} That entry is earlier in the list: fix the code, or remove the entry.`;
+      const text = `Skipped until you fix or remove an earlier entry: ${problem?.text}`;
       for (const { id } of skipped)
         outcomes.set(id, { problem: { text }, faults: [], notes: [], isSkipped: true });
     }
