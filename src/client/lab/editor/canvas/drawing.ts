@@ -1,5 +1,6 @@
 import { counted, duration, percent, rounded } from '../../../../figures/parts/quantity.ts';
 import type { Measurement } from '../../../../lab/engine/figure-api.ts';
+import { isUnresponsive } from '../../../../lab/model/analysis/blame.ts';
 import { callSchema, type Call } from '../../../../lab/model/call.ts';
 import type { Component, ComponentKind } from '../../../../lab/model/components.ts';
 import type { Design } from '../../../../lab/model/design.ts';
@@ -248,7 +249,7 @@ export function annotate(
     const notes = [
       placed.isUnreached && 'no request reaches it',
       running === 0 && 'down',
-      isBottleneck && blameLabel(run),
+      isBottleneck && (isUnresponsive(run.explanation, id) ? 'no response' : blameLabel(run)),
       isOwn?.(component) && 'your code',
     ].filter(Boolean);
     const facts = [detail, backlog, ...notes, statusInWords || hits];
