@@ -94,7 +94,11 @@ function findBusiest(
   );
   const mean = findPeak(meanMs, capacities, time);
   const countInPeak = (count * sum(ms.slice(peak.from, peak.to))) / sum(ms);
-  const isTypical = peers.length > 1 && peak.demand <= mean.demand * (1 + 4 / Math.sqrt(countInPeak));
+  const excess = peak.demand - mean.demand;
+  const variance = (mean.demand * mean.demand) / countInPeak;
+  // Within four standard deviations. The squares are compared, because square roots may differ between browsers.
+  const isByChance = excess <= 0 || excess * excess <= 16 * variance;
+  const isTypical = peers.length > 1 && isByChance;
   return { machine, peak: isTypical ? mean : peak, isTypical };
 }
 
