@@ -40,17 +40,21 @@ export function StoryPanel(props: StoryPanelProps) {
     announce(describe(clamp(index)));
   };
 
+  // A clue may be beside the point, so it follows the symptom.
+  const causeLine = cause && (
+    <p class="story-cause">
+      <b>{causeLabel(cause)}:</b> {message(cause.text, cause.line)}
+    </p>
+  );
+
   return (
     <section class="story">
-      {cause && (
-        <p class="story-cause">
-          <b>{causeLabel(cause)}:</b> {message(cause.text, cause.line)}
-        </p>
-      )}
+      {!cause?.isClue && causeLine}
       <p class="story-title">
         {cause && violation && <b>Symptom: </b>}
         {message(story.title, story.line)}
       </p>
+      {cause?.isClue && causeLine}
       <StoryPicture story={story} position={position} onMove={(index) => onMove(clamp(index))} />
       <div class="story-controls">
         <Button label="Previous step" onPress={() => moveByButton(position - 1)}>
