@@ -104,7 +104,7 @@ test.describe('without JavaScript', () => {
     const brief = page.locator('.challenge-brief');
     const rules = [/queued messages/, /The budget is/, /A cache loses all/];
     for (const rule of rules) await expect(brief).not.toContainText(rule, { useInnerText: true });
-    for (const fold of ['All stages', 'The faults that are injected'])
+    for (const fold of ['All stages', 'The faults that are injected', 'All objectives'])
       await brief.locator('summary:visible', { hasText: fold }).click();
     for (const rule of rules) await expect(brief).toContainText(rule, { useInnerText: true });
   });

@@ -57,6 +57,8 @@ test('the photo-sharing design is built in at most 20 actions, then shared and e
   const wanted = parseSheet(readFileSync(new URL('designs/photo-sharing.json', import.meta.url), 'utf8'));
   expect(designOfSheet(built)).toEqual(designOfSheet(wanted));
   await expect(component(page, 'Queue')).toHaveAccessibleName(/20 workers, [\d.]+\s% utilisation/);
+  // axe takes a field that is half scrolled under the inspector's title for a small one.
+  await page.locator('.de-inspector').evaluate((inspector) => inspector.scrollTo(0, 0));
   expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('checkbox', { name: 'in parallel' }).check();
@@ -228,6 +230,8 @@ test.describe('on a phone', () => {
     await button(page, 'Add an incident').tap();
     await page.getByRole('combobox', { name: 'fault' }).selectOption('network partition');
     await page.getByRole('tab', { name: 'Results' }).tap();
+    // The new result moves the folds down, so an earlier tap could miss.
+    await expect(results(page).getByRole('list', { name: 'Faults' })).toContainText('partition');
     await results(page).locator('summary', { hasText: 'Traces' }).tap();
     await expect(page.getByRole('list', { name: 'Events' })).toContainText(/Service.* unreachable/);
     await expect(
