@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { guaranteeSpecs } from './.ci/guarantees.ts';
 import { findBrowser } from './e2e/support/browser.ts';
 import { freePort } from './e2e/support/free-port.ts';
 import { skipPrecacheCookie } from './e2e/support/serve.ts';
@@ -8,6 +9,8 @@ const { executablePath, args, env } = await findBrowser();
 // Playwright's workers load this file too, and inherit the variable.
 const port = Number((process.env['LOCKSTEP_TEST_PORT'] ??= String(await freePort())));
 
+const anyTag = /@journey|@slow|@other-browser/;
+
 /** Browser tests against the built site, as a learner gets it. */
 export default defineConfig({
   testDir: 'e2e',
@@ -15,7 +18,8 @@ export default defineConfig({
   // A tag in a test's title chooses its project. `npm test` runs the journeys.
   projects: [
     { name: 'journeys', grep: /@journey/ },
-    { name: 'browser', grepInvert: /@journey|@slow|@other-browser/ },
+    { name: 'guarantees', grepInvert: anyTag, testMatch: guaranteeSpecs },
+    { name: 'browser', grepInvert: anyTag, testIgnore: guaranteeSpecs },
     { name: 'other-browsers', grep: /@other-browser/ },
     { name: 'slow', grep: /@slow/ },
   ].map((project) => ({ ...project, outputDir: `.cache/e2e/${project.name}` })),

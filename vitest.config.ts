@@ -1,4 +1,5 @@
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { guaranteeTests } from './.ci/guarantees.ts';
 import { edgeTag, javascriptTag } from './src/domain/kata/core-tests.ts';
 import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { kataTarget } from './src/integrations/kata-target.ts';
@@ -43,7 +44,8 @@ export default defineConfig({
     projects: [
       project('unit', [`${folders}/**/*.test.ts`], [slow, ...isolated], false),
       project('unit-isolated', isolated, [slow]),
-      project('integration', [slow], languages),
+      project('guarantees', guaranteeTests, []),
+      project('integration', [slow], [...guaranteeTests, ...languages]),
       project('languages', languages, []),
       // The katas' suites under plain Vitest. `kata check` runs them with Lockstep's engine.
       {

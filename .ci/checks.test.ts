@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { tempFolderForTest } from '../src/testing/temp-folder.ts';
+import { guaranteeSpecs, guaranteeTests } from './guarantees.ts';
 import { groups, parts } from './parts.ts';
 import { countResults, failureExcerpt } from './read-log.ts';
 import { runAlone, runParts } from './run-parts.ts';
@@ -27,7 +28,12 @@ it.each([
   'offline/upgrade',
 ])('runs all of e2e/%s.spec.ts in every `.ci/run`, because it tests a guarantee', (name) => {
   expect(readFileSync(`e2e/${name}.spec.ts`, 'utf8')).not.toContain('@slow');
-  expect(namesOf(groups['ci'])).toContain('browser');
+  expect(guaranteeSpecs).toContain(`e2e/${name}.spec.ts`);
+});
+
+it('runs the tests of the guarantees without shards, and none of them has moved', () => {
+  expect(namesOf(groups['ci'])).toEqual(expect.arrayContaining(['guarantees', 'browser-guarantees']));
+  expect([...guaranteeSpecs, ...guaranteeTests].filter((file) => !existsSync(file))).toEqual([]);
 });
 
 it('skips a part without its tools, unless they are required', async () => {

@@ -42,27 +42,31 @@ const lintLanguages = {
   ...inBackground(part('lint-languages', 'bash .ci/lint-languages')),
   needs: ['ruff', 'mypy', 'go'],
 };
-const integration = part('integration', 'vitest run --project=integration');
-const browser = part('browser', 'playwright test --project=browser');
-const otherBrowsers = part('other-browsers', 'playwright test --project=other-browsers');
+const guarantees = [
+  part('guarantees', 'vitest run --project=guarantees'),
+  part('browser-guarantees', 'playwright test --project=guarantees'),
+];
 
 const byKata = byName(foldersIn('katas'));
 const byChallenge = byName(foldersIn('content/challenges'));
 const byPlatform = byName(['windows', 'oldest-node', 'newest-node']);
 const benchmarks = { ...part('benchmarks', 'node bench/main.ts --smallest'), needs: ['python3', 'go'] };
 const rotatingParts = [
+  rotating(part('integration', 'vitest run --project=integration'), 4, byOption),
+  rotating(part('browser', 'playwright test --project=browser'), 4, byOption),
+  rotating(part('other-browsers', 'playwright test --project=other-browsers'), 2, byOption),
   rotating(part('platforms', 'node .ci/platforms.ts'), 3, byPlatform),
   rotating(part('languages', 'vitest run --project=languages'), 4, byOption),
   rotating(part('suites', 'vitest run --project=suites'), 8, byOption),
-  rotating(part('katas', `${lockstep} kata check`), 8, byKata),
-  rotating(inBackground(part('challenges', `${lockstep} challenge check --quick`)), 4, byChallenge),
+  rotating(part('katas', `${lockstep} kata check`), 16, byKata),
+  rotating(inBackground(part('challenges', `${lockstep} challenge check --quick`)), 8, byChallenge),
   rotating(inBackground(part('challenge-mutants', `${lockstep} challenge check`)), 38, byChallenge),
-  rotating(part('browser-slow', 'playwright test --project=slow'), 8, byOption),
+  rotating(part('browser-slow', 'playwright test --project=slow'), 16, byOption),
   rotating(benchmarks, 7, byName(Object.keys(benches))),
 ];
 
 const basic = [unit, solutions, journeys, lint];
-const rest = [...otherStaticChecks, lintLanguages, integration, browser, otherBrowsers, ...rotatingParts];
+const rest = [...otherStaticChecks, lintLanguages, ...guarantees, ...rotatingParts];
 
 export const parts: Part[] = [...basic, ...rest];
 

@@ -23,6 +23,8 @@ jobs:
           - basic
           - static
           - lint-languages
+          - guarantees
+          - browser-guarantees
           - integration
           - languages
           - suites
@@ -41,9 +43,11 @@ jobs:
           - benchmarks
         include:
           - { os: macos-latest, part: basic }
+          - { os: macos-latest, part: 'guarantees' }
           - { os: macos-latest, part: 'integration' }
           - { os: macos-latest, part: 'languages' }
           - { os: windows-latest, part: basic }
+          - { os: windows-latest, part: 'guarantees' }
           - { os: windows-latest, part: 'integration' }
           - { os: windows-latest, part: 'languages' }
     runs-on: ${{ matrix.os }}

@@ -1,0 +1,22 @@
+// The slow tests that every `.ci/run` includes: upgrades, equal verdicts, assignments and hostile submissions.
+
+export const guaranteeSpecs: string[] = [
+  'e2e/grading/equal-verdicts.spec.ts',
+  'e2e/grading/hostile.spec.ts',
+  'e2e/grading/webcontainer.spec.ts',
+  'e2e/kata/assignment.spec.ts',
+  'e2e/offline/deployment.spec.ts',
+  'e2e/offline/stored-data.spec.ts',
+  'e2e/offline/upgrade.spec.ts',
+  'e2e/reading/links.spec.ts',
+];
+
+export const guaranteeTests: string[] = [
+  'content/tests/teaching.slow.test.ts',
+  'src/classroom/autograder/autograder.slow.test.ts',
+  'src/classroom/grade.slow.test.ts',
+  'src/classroom/term.slow.test.ts',
+  'src/cli/folder-commands.slow.test.ts',
+  'src/cli/python-folder.slow.test.ts',
+  'src/grading/runtimes/node/runtime.slow.test.ts',
+];
