@@ -1,0 +1,70 @@
+/** The recording of one test's run through the learner's code. It is plain JSON, and is never stored. */
+
+/** A primitive as the learner's language prints it, or a reference to an object. */
+export type Value = string | { ref: number };
+
+/** A variable, a field, an array's item (whose key is its index) or a map's entry. A set's items have an empty key. */
+export type Entry = [key: Value, value: Value];
+
+/** An object at one moment. */
+export interface ObjectState {
+  kind: 'object' | 'array' | 'map' | 'set';
+  /** The name of its class. Empty for an object literal. */
+  name: string;
+  entries: Entry[];
+  /** The number of entries that were not recorded. */
+  omitted?: number;
+}
+
+/** A running function of the learner's. */
+export interface Frame {
+  /** Tells this invocation from all others. It stays the same across `await` and `yield`. */
+  id: number;
+  name: string;
+  file: string;
+  line: number;
+  /** `this` or `self`, then the parameters and the other variables in scope. */
+  variables: Entry[];
+}
+
+/** The state before a line runs, or as a function returns or throws. */
+export interface Step {
+  kind: 'line' | 'return' | 'throw';
+  /** An index into the recording's `calls`. */
+  call: number;
+  /** Outermost first. */
+  stack: Frame[];
+  /** The objects that are new or have changed since the previous step, by their reference. */
+  objects: Record<number, ObjectState>;
+  /** The value that is returned or thrown. */
+  result?: Value;
+  /** The lines printed since the previous step. */
+  printed?: string[];
+}
+
+/** A call that the test or the simulator made into the learner's code. The steps of asynchronous calls may interleave. */
+export interface Call {
+  /** As in `cache.get('a')`. */
+  text: string;
+  /** What it returned or threw, as text. */
+  outcome?: string;
+  /** In a cluster: the node, and the simulated time in ms. */
+  node?: string;
+  at?: number;
+}
+
+export interface Recording {
+  calls: Call[];
+  steps: Step[];
+  /** The index of the step to show first. */
+  openAt: number;
+  /** Set if the last call did not return and was stopped. */
+  isStopped?: boolean;
+  /** Says what was left out, if the run was too long to record. */
+  cut?: string;
+}
+
+/** Says why a test cannot be stepped through. */
+export interface NoRecording {
+  reason: string;
+}
