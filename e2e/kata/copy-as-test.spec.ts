@@ -1,16 +1,19 @@
 import { expect, test } from '@playwright/test';
 import { submit } from '../support/kata-page.ts';
 
-test('Copy as test is offered only once there is a verified test to copy', async ({ page }) => {
+test('Copy as test is enabled only once there is a verified test to copy', async ({ page }) => {
   const button = page.getByRole('button', { name: 'Copy as test' });
   const solution = /solution\.[^/]*json$/;
-  await page.context().route(solution, (route) => route.abort());
+  let refuse = (): void => undefined;
+  const refusal = new Promise<void>((resolve) => (refuse = resolve));
+  await page.context().route(solution, (route) => refusal.then(() => route.abort()));
   await page.goto('/katas/percentiles/');
   await page.locator('.monaco-editor .view-line').first().waitFor();
-  const refused = page.context().waitForEvent('requestfailed', (request) => solution.test(request.url()));
   await submit(page);
-  await refused;
-  await expect(page.getByRole('button', { name: 'Copy the message and steps' })).toBeVisible();
+  await expect(button).toHaveText('Copy as test (preparing…)');
+  await expect(button).toBeDisabled();
+  refuse();
+  await expect(page.getByText('No copy as test: a download failed')).toBeVisible();
   await expect(button).toHaveCount(0);
 
   await page.context().unroute(solution);

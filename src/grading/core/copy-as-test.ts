@@ -54,6 +54,8 @@ export async function copyAsTest(
   const report = await grade(recording, runtime, undefined, signal);
   const recorded = report.stages[0]?.tests.find(({ id }) => id === test.id);
   if (recorded?.outcome === 'passed') return none('your code passes this test now');
+  if (recorded?.outcome === 'timeout' || recorded?.outcome === 'crashed')
+    return none('the test does not finish');
   const failure = report.death ?? recorded?.failures[0] ?? report.stages[0]?.failures[0];
   const drafts = JSON.parse(recorded?.value ?? '[]') as string[];
   const candidates = drafts.filter((source) => source.split('\n').length <= maxLines);

@@ -63,6 +63,11 @@ describe('the steps', () => {
     expect(drafts.length > 0).toBe(isCopied);
   });
 
+  it('include an assignment', async () => {
+    const lines = await copy('const box = new code.Box(); box.items = [1]; expect(box.size).toBe(2);');
+    expect(lines).toEqual(['const box = new Box();', 'box.items = [1];', 'expect(box.size).toBe(2);']);
+  });
+
   it('name each object, also inside an argument', async () => {
     const lines = await copy(`const outer = new code.Box();
       const inner = new code.Box();
@@ -134,6 +139,15 @@ describe('a callback', () => {
       `let secret = 7; expect(code.callWith(${callback}, ${calls})).not.toEqual(${results});`,
     );
     expect(lines.join()).not.toContain('secret');
+  });
+
+  it('says which of its own calls are left out', async () => {
+    const lines = await copy(`const box = new code.Box();
+      await box.load(() => box.add(box.size));
+      expect(box.size).toBe(5);`);
+    expect(lines[0]).toBe(
+      '// In the hidden test, callback also calls add. This copy leaves those calls out.',
+    );
   });
 
   it('is checked through its calls', async () => {

@@ -35,6 +35,8 @@ const nodes = new WeakMap<object, { id: string; cluster: RecordedCluster }>();
 const handlers = new Set(['start', 'restart', 'receive', 'timer', 'request']);
 /** Calls that are nested in a step or a callback are not steps. */
 let depth = 0;
+/** The suite's function that the code under test is calling. */
+let runningCallback: Callback | undefined;
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);
@@ -49,12 +51,15 @@ const isLive = (value: object): boolean =>
       )
     : !ArrayBuffer.isView(value) && !dataTypes.some((type) => value instanceof type);
 
-function nested<T>(run: () => T): T {
+function nested<T>(run: () => T, callback?: Callback): T {
+  const outer = runningCallback;
+  runningCallback = callback;
   depth += 1;
   try {
     return run();
   } finally {
     depth -= 1;
+    runningCallback = outer;
   }
 }
 
@@ -103,7 +108,7 @@ function functionToCode(body: Fn, name: string): unknown {
     apply(_, self, args: unknown[]) {
       const call: (typeof callback.calls)[number] = { args: args.map(snapshotOf), result: undefined };
       if (callback.calls.length < maxSteps) callback.calls.push(call);
-      const result = toCode(nested(() => Reflect.apply(body, self, args)));
+      const result = toCode(nested(() => Reflect.apply(body, self, args), callback));
       call.result = recording.codeOf(result);
       if (result instanceof Promise && call.result === undefined) recordPromise(callback, call, result);
       return result;
@@ -180,9 +185,10 @@ interface Operation {
   run: (args: unknown[]) => unknown;
 }
 
-function perform({ target, name, args: given = [], code, run }: Operation): unknown {
+function perform({ target, name, args: given, code, run }: Operation): unknown {
   const recording = currentRecording();
-  const args = given.map((arg) => toCode(arg));
+  const args = given?.map((arg) => toCode(arg)) ?? [];
+  if (given && recording.refs.has(target)) runningCallback?.nestedCalls.add(name);
   const node = nodes.get(target);
   const isStep = depth === 0 && recording.steps.length < maxSteps;
   if (node ? handlers.has(name) : !isStep) return toSuite(nested(() => run(args)));
@@ -282,6 +288,21 @@ function read(target: object, key: string | symbol, cache: Map<string, Fn>): unk
   return method;
 }
 
+function write(target: object, key: string | symbol, value: unknown): boolean {
+  if (typeof key === 'symbol' || nodes.has(target)) return Reflect.set(target, key, value);
+  let isSet = false;
+  perform({
+    target,
+    name: key,
+    args: [value],
+    code: (code, assigned) => `${code}${accessor(key)} = ${assigned}`,
+    run: ([assigned]) => {
+      isSet = Reflect.set(target, key, assigned);
+    },
+  });
+  return isSet;
+}
+
 function proxyOf(target: object): object {
   const known = proxies.get(target);
   if (known) return known;
@@ -289,7 +310,7 @@ function proxyOf(target: object): object {
   const name = typeof target === 'function' ? target.name : '';
   const proxy: object = new Proxy(target, {
     get: (_, key) => read(target, key, cache),
-    set: (_, key, value) => Reflect.set(target, key, value),
+    set: (_, key, value) => write(target, key, value),
     apply: (body, self, args: unknown[]) =>
       perform({
         target,

@@ -46,6 +46,8 @@ export interface Callback {
   readonly calls: { args: unknown[]; result: string | undefined }[];
   /** How many of its calls returned the promise of a new `deferred`, which the test settles in a later step. */
   deferreds: number;
+  /** The names of the methods that it called on recorded objects. Its stand-in does not repeat those calls. */
+  readonly nestedCalls: Set<string>;
 }
 
 /** The placeholder for the list of a callback's deferreds. */
@@ -140,6 +142,7 @@ export class Recording {
       readTime,
       calls: [],
       deferreds: 0,
+      nestedCalls: new Set<string>(),
     };
     this.callbacks.push(callback);
     return callback;

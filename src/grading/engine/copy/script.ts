@@ -50,6 +50,13 @@ function callbackCode(recording: Recording, callback: Callback): string | undefi
   return `${spy}((...args) =>\n  new Map([\n${table}  ]).get(args.join()),\n);`;
 }
 
+/** A comment that names the calls which a callback made and its stand-in does not. */
+function omissionNote({ ref, nestedCalls, readTime }: Callback): string[] {
+  if (readTime || nestedCalls.size === 0) return [];
+  const names = [...nestedCalls].join(', ');
+  return [`// In the hidden test, ${ref} also calls ${names}. This copy leaves those calls out.`];
+}
+
 const timeOf = (ref: string): string => placeholder(`time ${ref.slice(1, -1)}`);
 
 /** The steps that share an object with `ending`, directly or through other steps, and all that they mention. */
@@ -139,7 +146,8 @@ export function scriptOf(recording: Recording, count: number, ending: string): s
     steps.flatMap((step) => [...setClocks(step), statementOf(step, referenced.has(step.ref))]),
   );
   if (lines.length > maxScriptSteps) return undefined;
-  return [...definitions, ...lines, ...setClocks(recording.steps[count]), ending].join('\n');
+  const notes = callbacks.flatMap(omissionNote);
+  return [...notes, ...definitions, ...lines, ...setClocks(recording.steps[count]), ending].join('\n');
 }
 
 /** Names that a variable in a script must not have. */

@@ -11,22 +11,23 @@ interface CopyTestProps {
   test: TestReport;
 }
 
-/** Only an attempt shows whether a failure can be copied, so the button appears once a copy has been made. */
+/** Only an attempt shows whether a failure can be copied, so the button is disabled until a copy has been made. */
 export function CopyTestButton(props: CopyTestProps) {
   // An attempt would slow down the run that is being timed. A copy is written in TypeScript.
   return props.workspace.verdicts.grading.value || props.workspace.python ? null : <Attempt {...props} />;
 }
+
+const failedDownload: NoCopy = { kind: 'none', reason: 'a download failed. Submit again to retry' };
 
 function Attempt({ workspace, test }: CopyTestProps) {
   const [copied, setCopied] = useState<CopiedTest | NoCopy>();
   useEffect(() => {
     const controller = new AbortController();
     setCopied(undefined);
-    workspace.testCopier
+    void workspace.testCopier
       .copy(test, controller.signal)
-      .then((copy) => controller.signal.aborted || setCopied(copy))
-      // The learner has not asked for anything yet. Opening the failure again retries.
-      .catch(() => undefined);
+      .catch(() => failedDownload)
+      .then((copy) => controller.signal.aborted || setCopied(copy));
     return () => controller.abort();
     // Reading the results again creates new objects, but only another run changes the duration.
   }, [workspace, test.id, test.durationMs]);
@@ -35,9 +36,9 @@ function Attempt({ workspace, test }: CopyTestProps) {
     shownCopy.value = copied;
     openDialog('copy-test');
   };
-  return copied ? (
-    <button type="button" class="link" onClick={open}>
-      Copy as test
+  return (
+    <button type="button" class="link" disabled={!copied} onClick={open}>
+      Copy as test{!copied && ' (preparing…)'}
     </button>
-  ) : null;
+  );
 }
