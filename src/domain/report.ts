@@ -53,6 +53,10 @@ const failureSchema = z.object({
   expected: z.string().optional(),
   received: z.string().optional(),
   why: z.string().optional(),
+  /** Set if an error of the learner's code interrupted the test. `why` is then about the test, not about the error. */
+  isCrash: z.literal(true).optional(),
+  /** What the error means, and its usual cause. Set if something grew without end, such as an array or the stack. */
+  advice: z.string().optional(),
   location: locationSchema.optional(),
   /** A Python exception and those that led to it, oldest first. */
   traceback: z.array(raisedExceptionSchema).optional(),

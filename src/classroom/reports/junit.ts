@@ -42,7 +42,7 @@ function testCase(test: TestReport, prefix: string): string {
   if (outcome === 'passed') return `${head}</testcase>\n`;
   if (outcome === 'lost') return `${head}<skipped/></testcase>\n`;
   const [failure] = failures;
-  const why = [...(failure?.story ?? []), failure?.why ?? ''].join('\n');
+  const why = [...(failure?.story ?? []), failure?.advice ?? failure?.why ?? ''].join('\n');
   return `${head}<failure${failure ? failureAttributes(failure) : ''}>${escapeMarkup(why)}</failure></testcase>\n`;
 }
 

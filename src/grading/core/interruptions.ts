@@ -42,7 +42,7 @@ export const notRunPrefix = 'Your code was not run: ';
 export const crashFailure = (reason: string): Failure => ({
   kind: 'crash',
   message: `Your code crashed the runtime: ${reason}.`,
-  why: 'The usual cause is unbounded memory growth: entries that are never removed, or a linked list with a cycle.',
+  why: 'The usual cause is data that grows without end: a loop follows links that form a cycle or lacks an end condition, or entries are never removed.',
 });
 
 export const stoppedFailure: Failure = {

@@ -20,3 +20,14 @@ it('copies a failure with the steps that the page folds away', () => {
     'at counter.ts:3:5',
   ]);
 });
+
+it('puts the advice on a crash first, and does not offer the test’s reason as its cause', () => {
+  const text = failureText({
+    kind: 'error',
+    message: 'Thrown.',
+    isCrash: true,
+    advice: 'A cycle.',
+    why: 'FIFO.',
+  });
+  expect(text).toBe('Thrown.\n\nA cycle.\n\nAbout the test that this error interrupted\n  FIFO.');
+});

@@ -36,18 +36,25 @@ export function splitMessage(message: string): { headline: string; output: strin
   return { headline, output: rest.length > 0 ? rest.join('\n') : undefined };
 }
 
+/** The heading of a failure's `why`. After a crash, the test's reason must not read as the cause of the error. */
+export function whyLabel({ kind, isCrash }: Failure): string {
+  if (isCrash) return 'About the test that this error interrupted';
+  return kind === 'timeout' || kind === 'crash' ? 'Explanation' : 'Why it matters';
+}
+
 /** A failure with all its steps, for the clipboard. */
 export const failureText = (failure: Failure): string => failureLines(failure, unstyled, true).join('\n');
 
 /** A failure as the page shows it: the expected and received values, the calls made, why it matters, and where. */
 export function failureLines(failure: Failure, style: TextStyle, verbose: boolean): string[] {
-  const { message, story = [], fullStory, why, location, traceback = [] } = failure;
+  const { message, story = [], fullStory, why, advice, location, traceback = [] } = failure;
   const { plain, plainLine, wrap } = style;
   const place = location && `${plainLine(location.file)}:${String(location.line)}:${String(location.column)}`;
   const method = location?.method === undefined ? '' : ` (${plainLine(location.method)}, the last call)`;
   const { headline, output } = splitMessage(plain(message));
   return paragraphs(
     [...wrap(headline, margin), ...linesOf(output, style)].map(style.red),
+    advice ? wrap(plain(advice), margin) : [],
     formatValues(failure, style),
     labelled(
       tracebackLabel,
@@ -59,7 +66,7 @@ export function failureLines(failure: Failure, style: TextStyle, verbose: boolea
       ((verbose && fullStory) || story).flatMap((step) => linesOf(step, style)),
       style,
     ),
-    labelled('Why it matters', why ? wrap(plain(why), margin + 2) : [], style),
+    labelled(whyLabel(failure), why ? wrap(plain(why), margin + 2) : [], style),
     place ? [`${style.dim('at')} ${style.cyan(place)}${style.dim(method)}`] : [],
   );
 }

@@ -50,6 +50,20 @@ it.each<[string, () => void]>([
     '“set, evicting” should be about as fast at any size, but is over 15 times slower.',
     () => expect({ 'set, evicting': 'over 15 times slower' }).toEqual({ 'set, evicting': 'flat' }),
   ],
+  [
+    'The cost should be about as fast at any size, but even adding an entry gets slower.',
+    () =>
+      expect(
+        'not measured, because adding an entry is already over 15 times slower with 40,000 entries',
+        'the cost',
+      ).toBe('flat'),
+  ],
+  [
+    'The keys should be released, but the test found them still in memory.',
+    () => expect('still in memory', 'the keys').toBe('collected'),
+  ],
+  ["The rate should be `'flat'`, not `'overnight'`.", () => expect('overnight', 'the rate').toBe('flat')],
+  ["The parcel should be `'collected'`, not `'sent'`.", () => expect('sent', 'the parcel').toBe('collected')],
   ['The slots should be at least `9`, not `1`.', () => expect(1, 'the slots').toBeGreaterThanOrEqual(9)],
   [
     "The peers should not include `'n2'`, but the test found `['n2']`.",

@@ -108,6 +108,9 @@ function callBehind(expected: unknown, actual: unknown, story: unknown) {
 /** A longer value is left to the diff below the headline. */
 const maxValueLength = 70;
 
+/** How a printed verdict of `growth` begins, unless it is `'flat'`. Its end may be cut off. */
+const growthVerdict = /^'(?:over \d+ times slower|not measured, because adding an entry)/;
+
 function describeDifference(subject: Subject, { parts, sides, item }: Difference): string {
   const noun = nounOf(subject, parts);
   if (item) {
@@ -119,14 +122,14 @@ function describeDifference(subject: Subject, { parts, sides, item }: Difference
         : `there is an extra ${name} in ${noun}`,
     );
   }
-  // The verdicts of the kit's `growth` and `retention`.
-  if (sides[0] === "'flat'") {
+  // The verdicts of the kit's `growth` and `retention`. A learner's data may have the same expected value.
+  if (sides[0] === "'flat'" && growthVerdict.test(sides[1])) {
     const found = sides[1].startsWith("'over")
       ? `is ${sides[1].slice(1, -1)}`
       : 'even adding an entry gets slower';
     return sentence(subject, `${parts.at(-1) ?? noun} should be about as fast at any size, but ${found}`);
   }
-  if (sides[0] === "'collected'")
+  if (sides[0] === "'collected'" && sides[1] === "'still in memory'")
     return sentence(
       subject,
       `${parts.at(-1) ?? noun} should be released, but the test found them still in memory`,

@@ -63,3 +63,30 @@ it('never cuts a story at its end', () => {
   expect(steps).toHaveLength(100);
   expect([steps?.[0], steps?.[9], steps?.at(-1)]).toEqual(['step 0', '…', 'step 499']);
 });
+
+it.each([
+  ['RangeError', 'Invalid array length', 'An array'],
+  ['RangeError', 'Length exceeded the maximum array length', 'An array'],
+  ['RangeError', 'Invalid string length', 'A string'],
+  ['RangeError', 'Map maximum size exceeded', 'A map or set'],
+  ['InternalError', 'allocation size overflow', 'A string or collection'],
+  ['RangeError', 'Maximum call stack size exceeded.', 'The call stack'],
+  ['InternalError', 'too much recursion', 'The call stack'],
+  ['RecursionError', 'maximum recursion depth exceeded', 'The call stack'],
+  ['RangeError', 'Out of memory', 'Your data'],
+  ['Error', "threw 'out of memory', which is not an Error", 'Your data'],
+  ['MemoryError', '', 'Your data'],
+  ['AssertionError', 'promise rejected "RangeError: Invalid array length" instead of resolving', 'An array'],
+])('says what grew in “%s: %s”, and suggests a cycle', (name, message, subject) => {
+  const { advice, isCrash } = toFailure({ name, message, why: 'FIFO' }, sources);
+  expect(advice).toMatch(new RegExp(`^${subject} grew .*cycle`));
+  expect(isCrash).toBe(true);
+});
+
+it('marks an error of the learner’s code as a crash, but not a check of the test', () => {
+  const error = { name: 'Error', message: 'Out of memory', stack: stack('cache.ts'), why: 'FIFO' };
+  expect(toFailure(error, sources).isCrash).toBe(true);
+  expect(toFailure(error, sources).advice).toBeUndefined();
+  expect(toFailure({ ...error, name: 'AssertionError' }, sources).isCrash).toBeUndefined();
+  expect(toFailure({ ...error, stack: '', story: ['cache.get(1)'] }, sources).isCrash).toBeUndefined();
+});

@@ -4,6 +4,7 @@ import { wording } from '../../../kit/wording.ts';
 import { readTraceback } from '../../verdict/traceback.ts';
 import { headlineOf } from './failure-headline.ts';
 import { outlineLabel } from './failure-subject.ts';
+import { growthAdvice } from './unbounded-growth.ts';
 
 /** A thrown value after Vitest's `processError`, with the kit's `story`, `why` and `headline`. */
 interface ProcessedError {
@@ -21,6 +22,8 @@ interface ProcessedError {
   rerunSeed?: unknown;
   traceback?: unknown;
   missingExport?: unknown;
+  /** Set if it is a Python exception. */
+  raisedText?: unknown;
   /** Where a program in another language says that it failed. */
   programLocation?: Partial<Record<keyof SourceLocation, unknown>>;
 }
@@ -58,6 +61,10 @@ export function toFailure(thrown: unknown, sources: Readonly<Record<string, stri
     isInCodeUnderTest(location);
   const explained = wording.python ? text : (reworded[kind]?.(text) ?? text);
   const traceback = readTraceback(error.traceback);
+  const advice = growthAdvice(asString(name), asString(message));
+  // A suite's assertion can fail inside a callback, with the learner's code on the stack.
+  const isOwnError = isInCodeUnderTest(location) && (kind !== 'assertion' || error.raisedText !== undefined);
+  const isCrash = why !== undefined && (isOwnError || advice !== undefined);
   return {
     kind,
     message: clip(isThrown ? `Your code threw ${asString(name) ?? 'Error'}: ${explained}` : explained),
@@ -65,6 +72,8 @@ export function toFailure(thrown: unknown, sources: Readonly<Record<string, stri
     ...textField('expected', expected),
     ...textField('received', actual),
     ...textField('why', why),
+    ...(isCrash && { isCrash }),
+    ...(advice !== undefined && { advice }),
     ...(location && { location }),
     ...(traceback && { traceback }),
     ...(rootCause === true && { rootCause }),
