@@ -39,6 +39,7 @@ async def echo(load): return await load()
   'chance.py': `import os, random, secrets, uuid
 def draw(): print(random.random(), random.Random().random(), uuid.uuid4(), secrets.token_hex(), os.urandom(8).hex())
 `,
+  'test_paused.py': 'def test_first(): breakpoint(); breakpoint()\ndef test_second(): breakpoint()\n',
   'seeded.py': 'import random\nrandom.seed(42)\ndef draw(): return random.random()\n',
 };
 
@@ -97,6 +98,12 @@ it('stops a loop at import, and one in a sample test', async () => {
   const [, stuck, samples] = await looping();
   expect(stuck?.failures).toMatchObject(stopped('import stuck'));
   expect(samples?.tests).toMatchObject([{ failures: stopped('test_spins') }, { outcome: 'passed' }]);
+});
+
+it('runs past a breakpoint, and points to stepping once in each test', async () => {
+  const paused = (await looping()).at(-1);
+  const explained = { outcome: 'passed', console: [{ text: expect.stringContaining('Step through') }] };
+  expect(paused?.tests).toMatchObject([explained, explained]);
 });
 
 it('gives each test its own random numbers, the same in every run, and respects a learner’s seed', async () => {

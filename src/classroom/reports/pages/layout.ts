@@ -1,3 +1,4 @@
+import { splitCodeSpans } from '../../../domain/code-spans.ts';
 import { html, type Html } from './html.ts';
 
 /** A complete page. `toRoot` is the relative path from the page to the output folder. */
@@ -17,6 +18,4 @@ export const layout = (title: string, toRoot: '' | '../', body: Html): string =>
 
 /** Renders text in backticks as `<code>`. */
 export const withInlineCode = (text: string): Html[] =>
-  text
-    .split(/`([^`]+)`/)
-    .map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : html`${part}`));
+  splitCodeSpans(text).map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : html`${part}`));

@@ -1,7 +1,8 @@
 /** Headlines for matchers other than equality, as in `be less than 3` or `include 'a'`. */
+import { codeSpan as code } from '../../../domain/code-spans.ts';
 import { print } from '../../../kit/print.ts';
 import type { Compared, PythonWording } from '../../../kit/wording.ts';
-import { code, nounOf, sentence, shouldBe, type Subject } from './failure-subject.ts';
+import { nounOf, sentence, shouldBe, type Subject } from './failure-subject.ts';
 
 /** What Vitest says that a value should do. */
 interface Claim {

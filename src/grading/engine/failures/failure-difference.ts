@@ -1,7 +1,7 @@
+import { codeSpan as code } from '../../../domain/code-spans.ts';
 import { print } from '../../../kit/print.ts';
 import { wording } from '../../../kit/wording.ts';
 import { markDict } from '../../python/dicts.ts';
-import { code } from './failure-subject.ts';
 
 /** The kind of comparison: `subset` ignores extra properties, and `same` compares identity. */
 export type Equality = 'deep' | 'subset' | 'same';

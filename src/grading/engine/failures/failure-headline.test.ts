@@ -70,7 +70,7 @@ it.each<[string, () => void]>([
     () => expect(['n2'], 'the peers').not.toContain('n2'),
   ],
   ["The text should be `'up to you'`, not `'a to b'`.", () => expect('a to b', 'the text').toBe('up to you')],
-  ["The result should be `'\\x60'`, not `''`.", () => expect('').toBe('`')],
+  ["The result should be `` '`' ``, not `''`.", () => expect('').toBe('`')],
   ['The call should throw an error.', () => expect(() => 1).toThrow()],
   [
     'The result should be the same object, not another that looks the same.',

@@ -1,10 +1,11 @@
+import { codeSpan as code } from '../../../domain/code-spans.ts';
 import { isPlainObject, literal } from '../../../kit/literal.ts';
 import { print } from '../../../kit/print.ts';
 import { inLanguage, wording } from '../../../kit/wording.ts';
 import { isDict, markDict } from '../../python/dicts.ts';
 import { describeJavaScriptClaim, describePythonClaim } from './failure-claim.ts';
 import { firstDifference, type Difference, type Equality } from './failure-difference.ts';
-import { callsIn, code, nounOf, sentence, shouldBe, subjectOf, type Subject } from './failure-subject.ts';
+import { callsIn, nounOf, sentence, shouldBe, subjectOf, type Subject } from './failure-subject.ts';
 
 /** A failed assertion, with the values that it compared and the kit's story. */
 interface Assertion {

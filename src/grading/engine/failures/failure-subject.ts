@@ -1,3 +1,4 @@
+import { codeSpan as code } from '../../../domain/code-spans.ts';
 import { print } from '../../../kit/print.ts';
 import { suiteSentence, wording } from '../../../kit/wording.ts';
 
@@ -13,9 +14,6 @@ export interface Subject {
 
 /** The label that `label-assertions.ts` gives to an assertion without a subject. */
 export const outlineLabel = /‹([^›]*)›: /g;
-
-/** Text as code in a message. A backtick inside it would end the code. */
-export const code = (text: string): string => `\`${text.replaceAll('`', '\\x60')}\``;
 
 const javascriptStep =
   /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{ op: .*?\})(?: → (?:a promise of )?(.*))?$/;

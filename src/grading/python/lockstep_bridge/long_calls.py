@@ -10,12 +10,11 @@ from typing import Any
 
 from lockstep.errors import traceback_of
 
-from .names import WORKSPACE
+from .names import WORKSPACE, is_own
 
 _monitoring = sys.monitoring  # type: ignore[attr-defined]
 _TOOL = 4  # Python reserves 0, 1, 2 and 5.
 _STEPS = _monitoring.events.LINE | _monitoring.events.JUMP
-_LIBRARIES = (f"{WORKSPACE}lockstep/", f"{WORKSPACE}lockstep_bridge/")
 
 _watch: Any = None
 _has_reported = False
@@ -45,12 +44,8 @@ def resume() -> None:
     _monitoring.set_events(_TOOL, _monitoring.events.RAISE)
 
 
-def _is_own(code: CodeType) -> bool:
-    return code.co_filename.startswith(WORKSPACE) and not code.co_filename.startswith(_LIBRARIES)
-
-
 def _own_frames(innermost: FrameType | None) -> list[FrameType]:
-    return [frame for frame, _ in traceback.walk_stack(innermost) if _is_own(frame.f_code)]
+    return [frame for frame, _ in traceback.walk_stack(innermost) if is_own(frame.f_code)]
 
 
 def _name_of(frame: FrameType) -> str:
@@ -79,7 +74,7 @@ def _on_raise(_code: CodeType, _offset: int, error: BaseException) -> None:
 
 
 def _on_step(code: CodeType, *_position: int) -> object:
-    if _is_own(code):
+    if is_own(code):
         _stop(sys._getframe(1))
     return _monitoring.DISABLE
 

@@ -9,7 +9,7 @@ from functools import cache
 from itertools import islice
 from typing import Any, TypeGuard
 
-from .names import suite_name
+from .names import code_span, suite_name
 
 recent: deque[tuple[Any, object]] = deque(maxlen=100)
 """The running test's latest calls, with their results."""
@@ -56,9 +56,9 @@ def _name_of(function: object) -> str:
 def _describe(value: object) -> str:
     if value is None:
         return "`None`"
-    text = repr(value).replace("`", r"\x60")
+    text = repr(value)
     shown = text if len(text) <= _MAX_TEXT else f"{text[:_MAX_TEXT]}…"
-    return f"the `{type(value).__name__}` `{shown}`"
+    return f"the `{type(value).__name__}` {code_span(shown)}"
 
 
 @cache

@@ -24,6 +24,7 @@ from .names import WORKSPACE, names, python_name
 _modules: set[str] = set()
 _seed = random.seed
 _has_own_seed = False
+_has_explained_breakpoint = False
 
 
 class _Output(io.TextIOBase):
@@ -46,6 +47,7 @@ def connect(host: Any) -> object:
     values.held[0] = sys.modules[__name__]
     sys.stdout = sys.stderr = _Output()
     sys.stdin = io.StringIO()
+    sys.breakpointhook = _explain_breakpoint
     sys.dont_write_bytecode = True
     sys.path[:] = [WORKSPACE, *filter(None, sys.path)]
     asyncio._set_running_loop(loop)
@@ -89,8 +91,18 @@ def start_stage(types: str, main: str) -> None:
 
 def start_test() -> None:
     """Seeds `random` from `../entropy.ts`, unless the learner has chosen a seed in this stage."""
+    global _has_explained_breakpoint
+    _has_explained_breakpoint = False
     if not _has_own_seed:
         _seed()
+
+
+def _explain_breakpoint(*_arguments: object, **_keywords: object) -> None:
+    """Replaces the debugger, which has no terminal here. It prints once in a test."""
+    global _has_explained_breakpoint
+    if not _has_explained_breakpoint:
+        print("breakpoint() does not pause here. On the kata's page, choose “Step through” on a failed test.")
+    _has_explained_breakpoint = True
 
 
 def _seed_for_learner(a: Any = None, version: int = 2) -> None:

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { codeSpan } from '../../../domain/code-spans.ts';
 import { once } from '../../../domain/once.ts';
 import type { Failure } from '../../../domain/report.ts';
 import { quote } from '../../../kit/literal.ts';
@@ -131,7 +132,7 @@ const opening = 'store = Store(ttl_ms=5)';
 describe('any string comes through unchanged', () => {
   const expectations: Record<keyof typeof uses, (text: string) => object> = {
     value: (text) => ({
-      message: expect.stringContaining(`\`None\`, not \`${quote(text).replaceAll('`', '\\x60')}\`.`),
+      message: expect.stringContaining(`\`None\`, not ${codeSpan(quote(text))}.`),
       received: quote(text),
       story: [opening, `store.echo(${quote(text)}) → ${quote(text)}`],
       why: 'It raises.',

@@ -6,6 +6,8 @@ import sys
 from pathlib import Path
 from types import ModuleType
 
+from ..names import code_span
+
 # No source code can use these names.
 _LEFT = "@left"
 _RIGHT = "@right"
@@ -26,12 +28,12 @@ class _Rewriter(ast.NodeTransformer):
     def visit_Assert(self, node: ast.Assert) -> list[ast.stmt]:
         """Each operand is evaluated once, and the message only if the assertion fails."""
         test = node.test
-        is_false = f"`{ast.unparse(test)}` is false."
+        is_false = f"{code_span(ast.unparse(test))} is false."
         if not isinstance(test, ast.Compare) or len(test.ops) > 1:
             node.msg = node.msg or ast.Constant(is_false)
             return [node]
         is_equality = isinstance(test.ops[0], ast.Eq | ast.Is)
-        default = f"`{ast.unparse(test.left)}` has the wrong value." if is_equality else is_false
+        default = f"{code_span(ast.unparse(test.left))} has the wrong value." if is_equality else is_false
         left = ast.Name(_LEFT, ast.Load())
         right = ast.Name(_RIGHT, ast.Load())
         arguments = [node.msg or ast.Constant(default), left, right, ast.Constant(is_equality)]
