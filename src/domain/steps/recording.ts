@@ -34,6 +34,10 @@ export interface Step {
   call: number;
   /** Outermost first. */
   stack: Frame[];
+  /** The number of frames left out after the outermost, as in deep recursion. */
+  omittedFrames?: number;
+  /** The number of this call's steps that were left out just before this one. They repeat earlier lines. */
+  skipped?: number;
   /** The objects that are new or have changed since the previous step, by their reference. */
   objects: Record<number, ObjectState>;
   /** The value that is returned or thrown. */
@@ -46,8 +50,11 @@ export interface Step {
 export interface Call {
   /** As in `cache.get('a')`. */
   text: string;
-  /** What it returned or threw, as text. */
+  /** Its position among all calls of the failing case, from 0. A gap means that calls were left out. */
+  number: number;
+  /** What it returned or threw, as text. Absent if it did not end, and for a constructor that returned. */
   outcome?: string;
+  hasThrown?: boolean;
   /** In a cluster: the node, and the simulated time in ms. */
   node?: string;
   at?: number;
@@ -55,10 +62,12 @@ export interface Call {
 
 export interface Recording {
   calls: Call[];
+  /** The number of calls in the failing case, including those that were left out. */
+  callCount: number;
   steps: Step[];
   /** The index of the step to show first. */
   openAt: number;
-  /** Set if the last call did not return and was stopped. */
+  /** Set if the call of the last step did not return and was stopped. */
   isStopped?: boolean;
   /** Says what was left out, if the run was too long to record. */
   cut?: string;

@@ -2,6 +2,7 @@ import type { Failure } from '../../domain/report.ts';
 import type { EngineEvent } from '../core/events.ts';
 import type { Job } from '../core/runtime.ts';
 import type { ProgramJob, ProgramUnderTest } from '../programs/program-under-test.ts';
+import type { StepRecorder } from '../steps/language.ts';
 
 /** A running interpreter with the learner's files. */
 export interface PythonSession {
@@ -38,7 +39,7 @@ export interface EngineHost<Event = EngineEvent> {
   /** Protects the built-ins (see `harden.ts`), and takes away the globals that reach outside the sandbox. */
   harden(withFetchTypes: boolean): void;
   /** Only the engines that Python runs in have it. */
-  startPython?(job: Job, sandbox: EngineHost): Promise<PythonSession>;
+  startPython?(job: Job, sandbox: EngineHost, steps?: StepRecorder): Promise<PythonSession>;
   /** Only a local Node process can talk to a program. */
   connectProgram?(job: ProgramJob): ProgramUnderTest;
 }

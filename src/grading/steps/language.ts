@@ -1,0 +1,42 @@
+/**
+ * What a language's tracer tells the recorder. The test runs twice, each time in a fresh sandbox: the first run only
+ * counts calls, and the second takes snapshots in the chosen ones. A tracer does the same in both.
+ */
+import type { Step } from '../../domain/steps/recording.ts';
+
+/** The limits of one snapshot. `entries` applies to each object, and `text` to each string. */
+export const snapshotLimits = { frames: 20, objects: 120, entries: 50, text: 200 };
+
+/**
+ * The state at a step. `objects` has every object that it refers to, changed or not. An object keeps its reference
+ * for the whole run. One that is beyond the limit is written as text, such as `Node {…}`.
+ */
+export type Snapshot = Pick<Step, 'kind' | 'stack' | 'omittedFrames' | 'objects' | 'result'>;
+
+/** A call from outside into the learner's code. After `await` or `yield`, a frame continues the same call. */
+export interface TracedCall {
+  /** Whether it gets snapshots, and needs its text and its outcome. */
+  readonly isRecorded: boolean;
+  /** If false, the tracer may leave out `step`, and so need not trace lines. */
+  readonly needsSteps: boolean;
+  /** Gives a recorded call its text, as in `cache.get('a')`. The story's text is preferred, if there is one. */
+  describe(text: string): void;
+  /**
+   * Counts a step, and returns whether `record` must follow. `isLast` marks the exit of the call's first frame. An
+   * endless loop needs no exception: the recorder sends its result from here, and the sandbox is then destroyed.
+   */
+  step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean;
+  record(snapshot: Snapshot): void;
+  /** Follows the last step. `outcome` is the printed value or error. Only a recorded call needs it. */
+  end(kind: 'return' | 'throw', outcome?: string): void;
+}
+
+export interface StepRecorder {
+  /**
+   * Call it when a function of the learner's starts while no other is running. `name` is the function's plain name,
+   * or the class's for a constructor. Returns undefined if the call is not traced, as outside a test.
+   */
+  beginCall(name: string): TracedCall | undefined;
+  /** Adds a printed line to the next step. The engine's `console` already does this. */
+  print(text: string): void;
+}

@@ -1,0 +1,13 @@
+/** What the recorder of a test's steps learns from the kit and the console. */
+export interface StepListener {
+  /** A story is about to make this call, such as `cache.get('a')`. */
+  onStoryCall(text: string): void;
+  /** The test begins a measurement, which recording would distort. */
+  onMeasurement(what: 'speed' | 'memory'): void;
+  /** Whether a line that is printed now belongs to a recorded step. */
+  wantsOutput(): boolean;
+  print(text: string): void;
+}
+
+/** Set only while a test's steps are recorded. `lockstep/kit` does not export this. */
+export const stepHooks: { listener?: StepListener | undefined } = {};
