@@ -101,7 +101,7 @@ it('stops a loop at import, and one in a sample test', async () => {
 });
 
 it('runs past a breakpoint, and points to stepping once in each test', async () => {
-  const paused = (await looping()).at(-1);
+  const [paused] = (await run(ownSuites(files).slice(-1), 10_000)).stages;
   const explained = { outcome: 'passed', console: [{ text: expect.stringContaining('Step through') }] };
   expect(paused?.tests).toMatchObject([explained, explained]);
 });
