@@ -23,6 +23,7 @@
  */
 
 import { growthLimit } from './test-case.ts';
+import { stepHooks } from './step-hooks.ts';
 
 const { min, max } = Math;
 const now = performance.now.bind(performance);
@@ -196,6 +197,7 @@ const isFlat = <T>(
  * slower. It measures real time, but checks only the ratio, never a number of milliseconds.
  */
 export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>): Record<Step, string> => {
+  stepHooks.listener?.onMeasurement('speed');
   const tick = clockResolution();
   const sizes = subject.sizes ?? SIZES;
   const steps = (Object.keys(subject.steps) as Step[]).map(

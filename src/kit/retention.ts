@@ -23,6 +23,7 @@
  */
 
 import { collectionHook } from './test-case.ts';
+import { stepHooks } from './step-hooks.ts';
 
 const { FinalizationRegistry: Registry, WeakRef: Ref, setTimeout } = globalThis;
 const { min } = Math;
@@ -156,6 +157,7 @@ class Sentinels {
 export const retention = async <Name extends string>(
   use: (track: Track<Name>) => unknown,
 ): Promise<Record<Name, 'collected' | 'still in memory'>> => {
+  stepHooks.listener?.onMeasurement('memory');
   const sentinels = new Sentinels();
   const tracksSymbols = canTrackSymbols();
   const registry = new Registry((batch: Batch) => batch.reported++);

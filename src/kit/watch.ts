@@ -1,5 +1,6 @@
 import type { StoryLine, StoryLog } from './story-log.ts';
 import { print } from './print.ts';
+import { stepHooks } from './step-hooks.ts';
 import { inLanguage, wording } from './wording.ts';
 
 const { apply, get, getOwnPropertyDescriptor, getPrototypeOf, has, set } = Reflect;
@@ -27,6 +28,7 @@ export const logCall = <T>(
   run: () => T,
 ): T => {
   const line = log.add(text);
+  stepHooks.listener?.onStoryCall(text);
   try {
     const result = log.nested(run);
     if (result instanceof Promise) logPromise(line, result, showResult);

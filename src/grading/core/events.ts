@@ -1,5 +1,6 @@
 import type { RuntimeName } from '../../domain/kata/kata.ts';
 import type { ConsoleLine, Failure, TestOutcome, TestRef } from '../../domain/report.ts';
+import type { StepsEvent } from '../steps/job.ts';
 
 /** The interval between `idle` events. */
 export const idleIntervalMs = 100;
@@ -34,6 +35,7 @@ export type EngineEvent =
       skipReason?: string;
     }
   | { type: 'stage-finished'; stage: string; durationMs: number; failures: Failure[] }
+  | StepsEvent
   | { type: 'finished' };
 
 /** The engine events that go into a report, as opposed to lifecycle events. */

@@ -36,6 +36,7 @@ export function reduce(report: Report, event: RunEvent): Report {
         test.outcome === 'running' ? { ...test, failures: limitTraces(report, event.failures) } : test,
       );
     case 'busy':
+    case 'steps':
       return report;
     case 'console':
       return withConsole(report, event.line);

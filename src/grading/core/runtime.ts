@@ -2,6 +2,7 @@ import type { Files } from '../../domain/files.ts';
 import type { Limits, RuntimeName } from '../../domain/kata/kata.ts';
 import type { ProgramJob } from '../programs/program-under-test.ts';
 import type { PythonInterface } from '../../domain/kata/python.ts';
+import type { StepsJob } from '../steps/job.ts';
 import type { EngineEvent } from './events.ts';
 
 /**
@@ -47,6 +48,8 @@ export interface Job {
   shuffleSeed?: number;
   /** Records the suites' calls, so that a failed test can be copied: see `copy-as-test.ts`. */
   record?: boolean | undefined;
+  /** Records the steps of the learner's code: see `steps/record-steps.ts`. */
+  steps?: StepsJob | undefined;
   /** The suites that a learner's test can use through the kit's `hiddenSimulation`. */
   hiddenSuites?: StageSuite[] | undefined;
   /** Runs randomised tests with this seed instead of their own. */

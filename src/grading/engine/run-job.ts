@@ -9,12 +9,16 @@ import { chosenSeed } from '../../kit/chosen-seed.ts';
 import { earlyFailureHook } from '../../kit/early-failure.ts';
 import type { EarlyFailure } from '../../kit/early-failure.ts';
 import { hiddenSimulationHook } from '../../kit/sim/hidden-simulation.ts';
+import { stepHooks } from '../../kit/step-hooks.ts';
 import { inLanguage, wording } from '../../kit/wording.ts';
 import { idleIntervalMs } from '../core/events.ts';
 import type { Job, StageSuite } from '../core/runtime.ts';
 import { NoReplyError } from '../programs/connection.ts';
 import type { ProgramUnderTest } from '../programs/program-under-test.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
+import { createTracer } from '../steps/javascript/tracer.ts';
+import { tracerPackage } from '../steps/job.ts';
+import { Recorder } from '../steps/recorder.ts';
 import { createConsole } from './console.ts';
 import { draftTests } from './copy/drafts.ts';
 import { runHiddenSimulation } from './copy/hidden-simulation.ts';
@@ -39,9 +43,14 @@ const now = performance.now.bind(performance);
  */
 export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   let python: PythonSession | undefined;
+  const recorder = job.steps && new Recorder(job.steps, (event) => sandbox.emit(event));
+  stepHooks.listener = recorder;
   const host: EngineHost = {
     ...sandbox,
-    emit: (event) => sandbox.emit(python?.amend(python.translate(event)) ?? event),
+    emit(event) {
+      recorder?.observe(event);
+      sandbox.emit(python?.amend(python.translate(event)) ?? event);
+    },
   };
   const sources = sourcesOf(job);
   const config = runnerConfig(job);
@@ -58,7 +67,8 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
     if (stage?.unhandled.push(unhandledFailure(error, sources)) === 1)
       emitEarlyFailures([...stage.unhandled]);
   });
-  const detailsOf = createDetailsReader();
+  // A recording needs no replay, which would repeat the simulation.
+  const detailsOf = recorder ? () => ({}) : createDetailsReader();
   // A property reports each smaller case, so only a failure that brings its own trace gets details here.
   earlyFailureHook.onFailure = ({ trace, ...failure }) =>
     emitEarlyFailures([{ ...earlyFailure(failure, sources), ...(trace && detailsOf({ trace }, true)) }]);
@@ -77,7 +87,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
   wording.python = undefined;
-  if (job.python) python = await host.startPython?.(job, sandbox);
+  if (job.python) python = await host.startPython?.(job, sandbox, recorder);
   confine(job.confined === true || python !== undefined);
   setPortableSort(job.confined === true);
   const restoreGlobals = snapshotGlobals();
@@ -85,7 +95,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
   const heartbeat = setInterval(() => host.emit({ type: 'idle' }), idleIntervalMs);
   const program = job.program && !python ? host.connectProgram?.(job.program) : undefined;
   for (const suite of job.stages) {
-    stage = prepareStage(job, suite, host, detailsOf, program, python);
+    stage = prepareStage(job, suite, host, detailsOf, program, python, recorder);
     const passedCore = await runStage(stage, config);
     if (vitest.vi.isFakeTimers()) vitest.vi.useRealTimers();
     restoreGlobals();
@@ -128,6 +138,7 @@ function prepareStage(
   detailsOf: StageRun['detailsOf'],
   program?: ProgramUnderTest,
   python?: PythonSession,
+  recorder?: Recorder,
 ): StageRun {
   const standIns = program ? { [standInPackage]: program.exports } : python?.packages;
   const confined = job.confined && {
@@ -139,7 +150,7 @@ function prepareStage(
   const plain: ModuleEnvironment = {
     modules: job.modules,
     forSuite: { ...forSuite, ...standIns, ...confined },
-    forCode: { ...forCode, ...standIns },
+    forCode: { ...forCode, ...standIns, ...(recorder && { [tracerPackage]: createTracer(recorder) }) },
     compile: host.compile,
     onMissingExport: (error: Error): void => {
       stage.missingExport ??= error;

@@ -21,6 +21,18 @@ const prototypesOf = (value: object): object[] => {
 const hasPrivateFields = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && prototypesOf(value).some((at) => privateFields.has(at));
 
+/** The names and values of an object's `#private` fields, except those that are not initialised yet. */
+export const privateFieldsOf = (instance: object): [name: string, value: unknown][] => {
+  const readers = prototypesOf(instance).flatMap((at) => [...(privateFields.get(at) ?? [])]);
+  return readers.flatMap(([name, read]): [string, unknown][] => {
+    try {
+      return [[name, read(instance)]];
+    } catch {
+      return [];
+    }
+  });
+};
+
 /** The learner's object in a node, which a suite may have wrapped. It is recognised by its private fields. */
 export const learnersPart = (node: object | undefined): object | undefined =>
   [node, ...(Object.values(node ?? {}) as object[])].find(hasPrivateFields);

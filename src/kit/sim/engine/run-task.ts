@@ -118,10 +118,13 @@ const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, 
 /** Runs a node's handler for a task and records the resulting state. An exception fails the run. */
 export const runTask = (sim: Simulation, incarnation: Incarnation, task: Task): void => {
   sim.running = incarnation;
+  sim.handling = task;
   try {
     requireSynchronous(handle(sim, incarnation, task));
+    sim.handling = undefined;
     if (sim.running === incarnation) observeState(sim, incarnation);
   } catch (error) {
+    sim.handling = undefined;
     // If the node is no longer running, the exception is from a crash or the budget, not from its code.
     if (sim.running === incarnation) fail(sim, incarnation.process, task, error);
   }

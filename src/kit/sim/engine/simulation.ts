@@ -28,6 +28,8 @@ export interface Simulation {
   faults: readonly Fault[];
   /** The node whose handler is running. */
   running: Incarnation | undefined;
+  /** The task whose handler is running. Unlike `running`, it is not set while the node is observed. */
+  handling: Task | undefined;
   /** The next tie-breaker: events due at the same time run in the order in which they were created. */
   order: number;
 }
@@ -53,6 +55,7 @@ export const createSimulation = (
     recorder: new Recorder(traced, cluster.budget ?? DEFAULT_BUDGET),
     faults: [],
     running: undefined,
+    handling: undefined,
     order: 0,
   };
 };

@@ -1,0 +1,65 @@
+import type { Entry, ObjectState, Value } from '../../../domain/steps/recording.ts';
+import { truncate } from '../../../domain/text.ts';
+import { snapshotLimits } from '../language.ts';
+import { inspect, type Contents, type Member } from './inspect.ts';
+
+/** An object keeps its reference for the whole run. */
+const refs = new WeakMap<object, number>();
+let refCount = 0;
+
+function refOf(object: object): number {
+  const ref = refs.get(object) ?? ++refCount;
+  refs.set(object, ref);
+  return ref;
+}
+
+/** The objects of one snapshot. They are read breadth first, so the limit drops those furthest from a variable. */
+export class Heap {
+  readonly #found = new Map<unknown, Contents>();
+
+  add(value: unknown): Value {
+    if (!this.#found.has(value)) {
+      const contents = inspect(value);
+      if (typeof contents === 'string') return contents;
+      if (this.#found.size >= snapshotLimits.objects) return enclose(contents, '…');
+      this.#found.set(value, contents);
+    }
+    return { ref: refOf(value as object) };
+  }
+
+  /** The state of the added objects, and of those that they lead to. */
+  read(): Record<number, ObjectState> {
+    const objects: Record<number, ObjectState> = {};
+    for (const [object, { kind, name, members, size }] of this.#found) {
+      const entries = members.map((member) => this.#entryOf(member));
+      objects[refOf(object as object)] = { kind, name, entries, omitted: size - entries.length || undefined };
+    }
+    return objects;
+  }
+
+  #entryOf([key, value]: Member): Entry {
+    return [typeof key === 'string' ? key : this.add(key.value), this.add(value)];
+  }
+}
+
+const summaryLimits = { depth: 3, members: 8 };
+
+/** A value on one line. The kit's `print` would show a test double's fields, and may call a subclass's methods. */
+export function summarise(value: unknown, depth = 0): string {
+  const contents = inspect(value);
+  if (typeof contents === 'string') return contents;
+  if (depth === summaryLimits.depth) return enclose(contents, '…');
+  const parts = contents.members.slice(0, summaryLimits.members).map(([key, member]) => {
+    const text = summarise(member, depth + 1);
+    if (typeof key !== 'string') return `${summarise(key.value, depth + 1)} => ${text}`;
+    return contents.kind === 'array' || key === '' ? text : `${key}: ${text}`;
+  });
+  if (contents.size > parts.length) parts.push('…');
+  return truncate(enclose(contents, parts.join(', ')), snapshotLimits.text);
+}
+
+function enclose({ kind, name }: Contents, text: string): string {
+  if (kind === 'array') return `[${text}]`;
+  const padded = text === '' || text === '…' ? text : ` ${text} `;
+  return `${name} {${padded}}`.trimStart();
+}

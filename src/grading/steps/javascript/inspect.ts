@@ -1,0 +1,181 @@
+/** Reads values without running the learner's code: through property descriptors and the built-ins' own methods. */
+import type { ObjectState } from '../../../domain/steps/recording.ts';
+import { truncate } from '../../../domain/text.ts';
+import { printJavaScript } from '../../../kit/print.ts';
+import { privateFieldsOf } from '../../../kit/sim/node-fields.ts';
+import { tracerName } from '../job.ts';
+import { snapshotLimits } from '../language.ts';
+
+const { get, getOwnPropertyDescriptor, getPrototypeOf, ownKeys } = Reflect;
+/** Captured, because fake timers replace it. */
+const { Date } = globalThis;
+const typedArray = getPrototypeOf(Uint8Array.prototype) as object;
+
+/** A key that is a value, as in a map, is in a box. */
+export type Member = [key: string | { value: unknown }, value: unknown];
+
+/** One level of an object. `size` also counts the members that are left out. */
+export interface Contents extends Pick<ObjectState, 'kind' | 'name'> {
+  members: Member[];
+  size: number;
+}
+
+let isReading = false;
+
+/** A Proxy cannot be recognised, so each of the learner's functions calls this first, in case it is a trap. */
+export function refuseWhileReading(): void {
+  if (isReading) throw new Error('a value is being read');
+}
+
+function guarded<T>(read: () => T, fallback: T): T {
+  isReading = true;
+  try {
+    return read();
+  } catch {
+    return fallback;
+  } finally {
+    isReading = false;
+  }
+}
+
+/** The contents of a value, or its text if it has none to show. */
+export function inspect(value: unknown): Contents | string {
+  if (typeof value === 'string') return quote(value);
+  if (Object(value) !== value) return truncate(printJavaScript(value), snapshotLimits.text);
+  return guarded(() => inspectObject(value as object), 'Proxy {…}');
+}
+
+/** Empty for anything but an instance of a class. */
+export const classNameOf = (value: unknown): string =>
+  typeof value === 'object' && value !== null ? guarded(() => nameOf(classOf(value)), '') : '';
+
+function quote(text: string): string {
+  const escaped = JSON.stringify(truncate(text, snapshotLimits.text)).slice(1, -1);
+  return `'${escaped.replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
+}
+
+const ownValue = (object: object, key: PropertyKey): unknown => getOwnPropertyDescriptor(object, key)?.value;
+
+function classOf(object: object): object | undefined {
+  const prototype = getPrototypeOf(object);
+  if (!prototype || prototype === Object.prototype) return undefined;
+  const constructor = ownValue(prototype, 'constructor');
+  return typeof constructor === 'function' ? constructor : undefined;
+}
+
+function nameOf(callable: object | undefined): string {
+  const name = callable && ownValue(callable, 'name');
+  return typeof name === 'string' ? truncate(name, snapshotLimits.text) : '';
+}
+
+type Author = 'learner' | 'test' | 'runtime';
+const authors = new WeakMap<object, Author>();
+
+/** Who wrote a function or class. Only the learner's are instrumented. */
+function authorOf(callable: object): Author {
+  const known = authors.get(callable);
+  if (known) return known;
+  const source = Function.prototype.toString.call(callable);
+  const other = source.includes('[native code]') ? 'runtime' : 'test';
+  const author = source.includes(tracerName) ? 'learner' : other;
+  authors.set(callable, author);
+  return author;
+}
+
+function inspectObject(object: object): Contents | string {
+  if (typeof object === 'function') return `function ${nameOf(object)}`.trim();
+  if (object === globalThis) return 'globalThis';
+  if (object instanceof Error) return errorText(object);
+  const constructor = classOf(object);
+  const name = nameOf(constructor);
+  const isLearners = constructor !== undefined && authorOf(constructor) === 'learner';
+  const collection = collectionOf(object, name);
+  if (collection)
+    return isLearners && collection.kind === 'map' ? withFields(collection, object) : collection;
+  if (constructor && !isLearners) return opaqueText(object, name);
+  const contents = withFields({ kind: 'object', name, members: [], size: 0 }, object);
+  return isLearners ? contents : withoutInternals(contents);
+}
+
+function collectionOf(object: object, name: string): Contents | undefined {
+  if (object instanceof Map) {
+    const entries = firstOf<[unknown, unknown]>(Map.prototype.entries.call(object));
+    const members = entries.map(([key, value]): Member => [{ value: key }, value]);
+    return { kind: 'map', name, members, size: get(Map.prototype, 'size', object) };
+  }
+  if (object instanceof Set) {
+    const members = firstOf<unknown>(Set.prototype.values.call(object)).map((item): Member => ['', item]);
+    return { kind: 'set', name, members, size: get(Set.prototype, 'size', object) };
+  }
+  const isTyped = get(typedArray, Symbol.toStringTag, object) !== undefined;
+  if (!isTyped && !Array.isArray(object)) return undefined;
+  const size = (isTyped ? get(typedArray, 'length', object) : ownValue(object, 'length')) as number;
+  const length = Math.min(size, snapshotLimits.entries);
+  const members = Array.from({ length }, (_, index): Member => [String(index), ownValue(object, index)]);
+  return { kind: 'array', name, members, size };
+}
+
+function firstOf<T>(items: Iterable<T>): T[] {
+  const first: T[] = [];
+  for (const item of items) if (first.push(item) === snapshotLimits.entries) break;
+  return first;
+}
+
+/** Adds an object's fields, private ones too, but not its getters. */
+function withFields({ kind, name, members, size }: Contents, object: object): Contents {
+  const keys = ownKeys(object);
+  const unread = keys.splice(snapshotLimits.entries);
+  const fields: Member[] = [];
+  for (const key of keys) {
+    const property = getOwnPropertyDescriptor(object, key);
+    if (property && 'value' in property)
+      fields.push([truncate(String(key), snapshotLimits.text), property.value]);
+  }
+  fields.push(...privateFieldsOf(object));
+  return { kind, name, members: [...fields, ...members], size: size + fields.length + unread.length };
+}
+
+/** An object that consists mostly of the test's functions is a test double or a node's env. Only its settings are shown. */
+function withoutInternals(contents: Contents): Contents {
+  const { members } = contents;
+  const methods = members.filter(([, value]) => typeof value === 'function' && authorOf(value) === 'test');
+  if (methods.length < 2 || 2 * methods.length < members.length) return contents;
+  const isSetting = (value: unknown): boolean =>
+    Object(value) !== value || (Array.isArray(value) && Object.isFrozen(value));
+  return { ...contents, members: members.filter(([, value]) => isSetting(value)) };
+}
+
+const errorClasses = [RangeError, TypeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
+
+function errorText(error: Error): string {
+  const constructor = classOf(error) ?? errorClasses.find((each) => error instanceof each);
+  const ownName = ownValue(error, 'name');
+  const name = typeof ownName === 'string' ? ownName : nameOf(constructor);
+  const message = ownValue(error, 'message');
+  const text = typeof message === 'string' && message !== '' ? `${name}: ${message}` : name;
+  // V8 quotes the instrumented code in some messages.
+  return truncate(text.replaceAll(/__frame\.\w+\(\.\.\.\)/g, '(intermediate value)'), snapshotLimits.text);
+}
+
+/** The properties that sum up an instance of a built-in class. */
+const summaries = new Map([
+  ['ArrayBuffer', ['byteLength']],
+  ['DataView', ['byteLength']],
+  ['RegExp', ['source']],
+  ['Request', ['method', 'url']],
+  ['Response', ['status']],
+  ['URL', ['href']],
+]);
+
+/** The text for an instance of a class that the learner did not write. */
+function opaqueText(object: object, name: string): string {
+  if (object instanceof Date) {
+    const copy = new Date(Date.prototype.getTime.call(object));
+    return Number.isNaN(copy.getTime()) ? 'Invalid Date' : `Date ${copy.toISOString()}`;
+  }
+  const keys = summaries.get(name);
+  if (!keys) return `${name} {…}`;
+  const prototype = getPrototypeOf(object) as object;
+  const parts = keys.map((key) => String(get(prototype, key, object)));
+  return `${name}(${truncate(parts.join(' '), snapshotLimits.text)})`;
+}

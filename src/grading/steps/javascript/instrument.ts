@@ -1,0 +1,158 @@
+import { parse, type AnyNode, type Pattern } from 'acorn';
+import MagicString from 'magic-string';
+import { tracerName, tracerPackage } from '../job.ts';
+import { childrenOf, isFunction, isGenerated, mentionsIn, nameOf, namesIn, variablesOf } from './syntax.ts';
+import type { FunctionNode, Variable } from './syntax.ts';
+
+/** What surrounds a node. */
+interface Context {
+  /** Absent outside a function's body, where there are no steps. */
+  owner?: FunctionNode | undefined;
+  className?: string | undefined;
+  hasThis: boolean;
+  locals: Variable[];
+  /** The variables of the enclosing functions. */
+  captured: Variable[];
+  /** The module's variables. A function shows only those that it mentions. */
+  globals: Variable[];
+}
+
+/** The code to insert before and after a node. */
+type Wrapper = [before: string, after: string];
+
+/**
+ * Makes each function of a compiled module report its steps to a `TracedFrame`, which the code calls `__frame`. It only
+ * inserts text, and no line break, so every line keeps its number.
+ *
+ * @throws SyntaxError
+ */
+export function instrument(code: string, file: string): string {
+  const program = parse(code, { ecmaVersion: 'latest', locations: true, preserveParens: true });
+  const output = new MagicString(code);
+  const visitChildren = (parent: AnyNode, around: Context): void => {
+    for (const node of childrenOf(parent)) {
+      if (isGenerated(node)) continue;
+      const inside = contextIn(node, parent, around);
+      const wrappers = around.owner ? wrappersOf(node, parent, around) : [];
+      for (const [before] of wrappers) output.appendLeft(node.start, before);
+      if (node.type === 'ClassBody') output.appendLeft(node.start + 1, `/*${tracerName}*/`);
+      if (isFunction(node)) output.appendLeft(node.body.start, prologue(node, parent, inside, file));
+      visitChildren(node, inside);
+      if (isFunction(parent) && node.type === 'BlockStatement')
+        output.appendLeft(node.end - 1, `;__frame.end(${node.loc?.end.line},${readers(node.end, inside)})`);
+      if (isFunction(node)) output.appendLeft(node.end, epilogue);
+      for (const [, after] of wrappers.toReversed()) output.appendLeft(node.end, after);
+    }
+  };
+  visitChildren(program, { hasThis: false, locals: [], captured: [], globals: variablesOf(program) });
+  return `const ${tracerName}=require('${tracerPackage}');${output.toString()}`;
+}
+
+function contextIn(node: AnyNode, parent: AnyNode, around: Context): Context {
+  const variables = variablesOf(node);
+  if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
+    return { ...around, className: nameOf(node, parent) };
+  if (!isFunction(node)) return { ...around, locals: [...around.locals, ...variables] };
+  const mentions = new Set(mentionsIn(node));
+  return {
+    owner: node,
+    hasThis: parent.type === 'MethodDefinition' || mentions.has('this'),
+    locals: variables,
+    captured: [...around.captured, ...around.locals],
+    globals: around.globals.filter(({ name }) => mentions.has(name)),
+    className: around.className,
+  };
+}
+
+/** The code for a function that reads the variables in scope at a position. Only a recorded call creates it. */
+function readers(position: number, { hasThis, locals, captured, globals }: Context): string {
+  const outer = [...globals, ...captured];
+  // A later entry shadows an earlier one.
+  const isShown = new Map([
+    ...outer.map(({ name, from }) => [name, from < Infinity] as const),
+    ...locals.map(({ name, from }) => [name, from <= position] as const),
+  ]);
+  const names = new Set([...locals, ...captured, ...globals].map(({ name }) => name));
+  const shown = [...names].filter((name) => isShown.get(name));
+  const fields = (hasThis ? ['this', ...shown] : shown).map((name) => `${name}:()=>${name}`);
+  return `__frame.isRecorded&&(()=>({${fields.join()}}))`;
+}
+
+const stepAt = (node: AnyNode, context: Context, position = node.start): string =>
+  `__frame.step(${node.loc?.start.line},${readers(position, context)})`;
+
+function prologue(node: FunctionNode, parent: AnyNode, { className }: Context, file: string): string {
+  const kind = 'kind' in parent ? parent.kind : 'function';
+  const name = (kind === 'constructor' ? className : nameOf(node, parent)) ?? 'anonymous';
+  const site = JSON.stringify([name, file, node.loc?.start.line, kind]).slice(1, -1);
+  const isArrow = node.type === 'ArrowFunctionExpression';
+  const receiver = isArrow || kind === 'constructor' ? 'void 0' : 'this';
+  const values = isArrow ? node.params.map(argumentOf).join() : '...arguments';
+  const describe = `if(__frame.needsText)__frame.describe(${receiver},[${values}]);`;
+  return `{const __frame=${tracerName}.enter(${site});${describe}try`;
+}
+
+const epilogue = 'catch(error){__frame.fail(error);throw error}finally{__frame.leave()}}';
+
+/** An arrow function has no `arguments`, so this rebuilds one from its parameter. */
+function argumentOf(parameter: Pattern): string {
+  const names = namesIn(parameter).join();
+  if (parameter.type === 'AssignmentPattern') return argumentOf(parameter.left);
+  if (parameter.type === 'RestElement') return `...${argumentOf(parameter.argument)}`;
+  if (parameter.type === 'ArrayPattern') return `[${names}]`;
+  return parameter.type === 'ObjectPattern' ? `{${names}}` : names;
+}
+
+/** Outermost first. */
+function wrappersOf(node: AnyNode, parent: AnyNode, context: Context): Wrapper[] {
+  const wrappers = [
+    controlWrapper(node, parent, context),
+    statementWrapper(node, parent, context),
+    operandWrapper(node, parent, context),
+    resumeWrapper(node),
+  ];
+  return wrappers.filter((wrapper) => wrapper !== undefined);
+}
+
+/** Gives each body braces, and each iteration of a loop a step, even if its body is empty. */
+function controlWrapper(node: AnyNode, parent: AnyNode, context: Context): Wrapper | undefined {
+  if (parent.type === 'IfStatement') return node === parent.test ? undefined : ['{', '}'];
+  if (isFunction(parent) && parent.expression && node === parent.body)
+    return [`{${stepAt(node, context)};return __frame.result(`, ')}'];
+  if (!/^(?:For|While|DoWhile)/.test(parent.type)) return undefined;
+  const test = 'test' in parent ? parent.test : undefined;
+  if (node === test) return [`${stepAt(node, context)},`, ''];
+  if (!('body' in parent) || node !== parent.body) return undefined;
+  return [test ? '{' : `{${stepAt(parent, context, node.start)};`, '}'];
+}
+
+/** The statements that do something themselves, before any of their parts has a step. */
+const steppedStatement =
+  /^(?:Expression|Return|Throw|Break|Continue|If|Switch|Labeled|For|ForIn|ForOf)Statement$/;
+
+function statementWrapper(node: AnyNode, parent: AnyNode, context: Context): Wrapper | undefined {
+  // A label must directly precede its loop.
+  if (parent.type === 'LabeledStatement') return undefined;
+  const isDeclaration = node.type === 'VariableDeclaration' && !parent.type.startsWith('For');
+  return isDeclaration || steppedStatement.test(node.type) ? [`${stepAt(node, context)};`, ''] : undefined;
+}
+
+/** Reports a value with which the function returns or is suspended. */
+function operandWrapper(node: AnyNode, parent: AnyNode, { owner }: Context): Wrapper | undefined {
+  if (parent.type === 'ReturnStatement') {
+    const isAwaited = owner?.async && owner.generator;
+    return isAwaited ? [' __frame.pause(__frame.result((', ')))'] : [' __frame.result((', '))'];
+  }
+  const isDelegated = parent.type === 'YieldExpression' && parent.delegate;
+  const isAwaitedLoop = parent.type === 'ForOfStatement' && parent.await && node === parent.right;
+  if (isDelegated || isAwaitedLoop) return [' __frame.delegate(', ')'];
+  return suspends(parent) ? [' __frame.pause(', ')'] : undefined;
+}
+
+const suspends = ({ type }: AnyNode): boolean => type === 'AwaitExpression' || type === 'YieldExpression';
+
+function resumeWrapper(node: AnyNode): Wrapper | undefined {
+  if (!suspends(node)) return undefined;
+  const lacksOperand = node.type === 'YieldExpression' && !node.argument;
+  return ['__frame.resume(', lacksOperand ? ' __frame.pause())' : ')'];
+}

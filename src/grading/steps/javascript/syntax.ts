@@ -1,0 +1,92 @@
+/** Questions about a syntax tree: a node's children, its variables and a function's name. */
+import type { AnyNode, Pattern } from 'acorn';
+
+export type FunctionNode = Extract<AnyNode, { params: unknown }>;
+
+export interface Variable {
+  name: string;
+  /** The position in the source from which it has a value. */
+  from: number;
+}
+
+export const isFunction = (node: AnyNode): node is FunctionNode => 'params' in node;
+
+const isNode = (value: unknown): value is AnyNode =>
+  typeof value === 'object' && value !== null && 'type' in value;
+
+/** In source order. */
+export function childrenOf(node: AnyNode): AnyNode[] {
+  const children = Object.values(node).flat().filter(isNode);
+  return children.sort((one, other) => one.start - other.start);
+}
+
+/** The names that a pattern binds. */
+export function namesIn(pattern: Pattern | null | undefined): string[] {
+  if (pattern?.type === 'Identifier') return [pattern.name];
+  if (pattern?.type === 'AssignmentPattern') return namesIn(pattern.left);
+  if (pattern?.type === 'RestElement') return namesIn(pattern.argument);
+  if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap(namesIn);
+  if (pattern?.type !== 'ObjectPattern') return [];
+  return pattern.properties.flatMap((part) => namesIn(part.type === 'Property' ? part.value : part));
+}
+
+/** The identifiers in a node, and `this` if it occurs there. */
+export function mentionsIn(node: AnyNode): string[] {
+  if (node.type === 'Identifier') return [node.name];
+  if (node.type === 'ThisExpression') return ['this'];
+  if (node.type === 'MemberExpression' && !node.computed) return mentionsIn(node.object);
+  return childrenOf(node).flatMap(mentionsIn);
+}
+
+/** Whether the compiler wrote this call, for an import, an export or a private field. */
+export function isGenerated(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression') return false;
+  const root = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;
+  return root.type === 'Identifier' && /^(?:__loader|require|_interopRequire\w+)$/.test(root.name);
+}
+
+/** Functions, classes and imports shadow outer variables, but are not worth showing. */
+const neverShown = Infinity;
+
+function declaredBy(node: AnyNode): Variable[] {
+  if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration')
+    return namesIn(node.id).map((name) => ({ name, from: neverShown }));
+  if (node.type === 'SwitchCase') return node.consequent.flatMap(declaredBy);
+  if (node.type !== 'VariableDeclaration') return [];
+  return node.declarations.flatMap(({ id, init, end }) => {
+    const isCode = init && (isGenerated(init) || (node.kind === 'const' && isFunction(init)));
+    return namesIn(id).map((name) => ({ name, from: isCode ? neverShown : end }));
+  });
+}
+
+function hoistedIn(node: AnyNode): Variable[] {
+  if (isFunction(node) || node.type === 'StaticBlock') return [];
+  if (node.type === 'VariableDeclaration' && node.kind === 'var') return declaredBy(node);
+  return childrenOf(node).flatMap(hoistedIn);
+}
+
+const parameters = (pattern: Pattern | null | undefined): Variable[] =>
+  namesIn(pattern).map((name) => ({ name, from: 0 }));
+
+/** The variables whose scope is this node. */
+export function variablesOf(node: AnyNode): Variable[] {
+  if (isFunction(node)) return [...node.params.flatMap(parameters), ...hoistedIn(node.body)];
+  if (node.type === 'CatchClause') return parameters(node.param);
+  return childrenOf(node).flatMap(declaredBy);
+}
+
+function keyName(key: AnyNode): string | undefined {
+  if (key.type === 'Identifier') return key.name;
+  if (key.type === 'PrivateIdentifier') return `#${key.name}`;
+  if (key.type === 'Literal') return String(key.value);
+  return key.type === 'MemberExpression' ? keyName(key.property) : undefined;
+}
+
+/** The name of a function or class: its own, or that of what it is assigned to. */
+export function nameOf(node: AnyNode, parent: AnyNode): string | undefined {
+  if ('id' in node && node.id) return keyName(node.id);
+  if ('key' in parent) return keyName(parent.key);
+  if (parent.type === 'VariableDeclarator') return keyName(parent.id);
+  const isAssigned = parent.type === 'AssignmentExpression' || parent.type === 'AssignmentPattern';
+  return isAssigned ? keyName(parent.left) : undefined;
+}

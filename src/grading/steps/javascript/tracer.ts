@@ -1,0 +1,175 @@
+/** The functions that instrumented code calls: see `instrument.ts`. */
+import type { Entry, Frame, Step } from '../../../domain/steps/recording.ts';
+import { snapshotLimits, type Snapshot, type StepRecorder, type TracedCall } from '../language.ts';
+import { Heap, summarise } from './heap.ts';
+import { classNameOf, refuseWhileReading } from './inspect.ts';
+
+/** Returns a reader for each variable in scope. It is false in a call that is not recorded. */
+type Scope = (() => Record<string, () => unknown>) | false;
+
+type Methods = Partial<Record<string | symbol, (...args: unknown[]) => unknown>>;
+
+/** Deeper frames have no steps, because a snapshot there could itself overflow the stack. */
+const maxDepth = 500;
+
+/** The innermost running frame. */
+let top: TracedFrame | undefined;
+let frameCount = 0;
+
+/** The package that instrumented code imports. */
+export const createTracer = (recorder: StepRecorder): object => ({
+  enter(name: string, file: string, line: number, kind: string): TracedFrame {
+    refuseWhileReading();
+    return new TracedFrame(name, file, line, kind, top ? undefined : recorder.beginCall(name));
+  },
+});
+
+/** One invocation of a function. */
+class TracedFrame {
+  isRecorded = false;
+  readonly needsText: boolean;
+  readonly #id = ++frameCount;
+  readonly #name: string;
+  readonly #file: string;
+  /** As in a method's definition, such as `get` or `constructor`. */
+  readonly #kind: string;
+  /** The call that began with this frame, if any. */
+  readonly #ownCall: TracedCall | undefined;
+  /** The call that its steps belong to. A generator's is that of the frame which resumed it. */
+  #call: TracedCall | undefined;
+  #caller: TracedFrame | undefined;
+  #depth = 0;
+  #isRunning = false;
+  #line: number;
+  #scope: Scope = false;
+  #exit: 'return' | 'throw' = 'return';
+  #result: unknown;
+
+  constructor(name: string, file: string, line: number, kind: string, call: TracedCall | undefined) {
+    this.#name = name;
+    this.#file = file;
+    this.#line = line;
+    this.#kind = kind;
+    this.#ownCall = call;
+    this.#call = call;
+    this.needsText = call?.isRecorded === true;
+    this.resume(undefined);
+  }
+
+  describe(receiver: unknown, args: unknown[]): void {
+    const list = args.slice(0, snapshotLimits.entries).map((value) => summarise(value));
+    const owner = classNameOf(receiver).replace(/^[A-Z]+(?![a-z])|^./, (start) => start.toLowerCase());
+    const callee = owner === '' ? this.#name : `${owner}.${this.#name}`;
+    const prefix = this.#kind === 'constructor' ? 'new ' : '';
+    this.#ownCall?.describe(this.#kind === 'get' ? callee : `${prefix}${callee}(${list.join(', ')})`);
+  }
+
+  /** A line is about to run. */
+  step(line: number, scope: Scope): void {
+    // A rejected `await` continues without `resume`.
+    this.resume(undefined);
+    this.#line = line;
+    this.#scope = scope;
+    this.#report('line', false);
+  }
+
+  /** The function has reached its closing brace. */
+  end(line: number, scope: Scope): void {
+    this.#line = line;
+    this.#scope = scope;
+    this.#result = undefined;
+  }
+
+  result<T>(value: T): T {
+    this.#result = value;
+    return value;
+  }
+
+  fail(error: unknown): void {
+    this.#exit = 'throw';
+    this.#result = error;
+  }
+
+  leave(): void {
+    this.resume(undefined);
+    const call = this.#ownCall;
+    this.#report(this.#exit, call !== undefined && call === this.#call);
+    const hasOutcome = call?.isRecorded && (this.#kind !== 'constructor' || this.#exit === 'throw');
+    call?.end(this.#exit, hasOutcome ? summarise(this.#result) : undefined);
+    this.pause(undefined);
+  }
+
+  pause<T>(value: T): T {
+    if (this.#isRunning) top = this.#caller;
+    this.#isRunning = false;
+    return value;
+  }
+
+  resume<T>(value: T): T {
+    if (!this.#isRunning) {
+      this.#isRunning = true;
+      this.#caller = top;
+      this.#depth = top ? top.#depth + 1 : 0;
+      if (top) this.#call = top.#call;
+      this.isRecorded = this.#call?.isRecorded === true;
+    }
+    // oxlint-disable-next-line no-this-alias -- this also drops the frames that a stack overflow kept from leaving
+    top = this;
+    return value;
+  }
+
+  /** Wraps the operand of `yield*` or `for await`, which suspend the frame after each call of its iterator. */
+  delegate(iterable: Methods): Methods {
+    const wrapper: Methods = {};
+    for (const key of [Symbol.asyncIterator, Symbol.iterator]) {
+      const open = iterable[key];
+      if (open) wrapper[key] = () => this.#pausingIterator(open.call(iterable) as Methods);
+    }
+    return wrapper;
+  }
+
+  #pausingIterator(iterator: Methods): Methods {
+    const wrapper: Methods = {};
+    for (const key of ['next', 'throw', 'return']) {
+      const method = iterator[key];
+      if (!method) continue;
+      wrapper[key] = (...args) => {
+        this.resume(undefined);
+        try {
+          return method.apply(iterator, args);
+        } finally {
+          this.pause(undefined);
+        }
+      };
+    }
+    return wrapper;
+  }
+
+  #report(kind: Step['kind'], isLast: boolean): void {
+    const call = this.#call;
+    if (!call?.needsSteps || this.#depth > maxDepth) return;
+    if (call.step(kind, this.#file, this.#line, isLast)) call.record(this.#snapshot(kind));
+  }
+
+  #snapshot(kind: Step['kind']): Snapshot {
+    const heap = new Heap();
+    const result = kind === 'line' ? undefined : heap.add(this.#result);
+    const frames: TracedFrame[] = [this];
+    for (let frame = this.#caller; frame; frame = frame.#caller) frames.push(frame);
+    const omitted = frames.splice(snapshotLimits.frames - 1, frames.length - snapshotLimits.frames);
+    const stack = frames.map((frame) => frame.#read(heap)).reverse();
+    return { kind, stack, result, objects: heap.read(), omittedFrames: omitted.length || undefined };
+  }
+
+  #read(heap: Heap): Frame {
+    const readers = this.#scope ? Object.entries(this.#scope()) : [];
+    const variables = readers.flatMap(([name, read]): Entry[] => {
+      try {
+        return [[name, heap.add(read())]];
+      } catch {
+        return []; // It is not initialised yet, like `this` before `super()`.
+      }
+    });
+    return { id: this.#id, name: this.#name, file: this.#file, line: this.#line, variables };
+  }
+}

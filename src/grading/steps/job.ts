@@ -1,0 +1,61 @@
+/** What `recordSteps` and the recorder in the sandbox send each other. */
+import type { Recording } from '../../domain/steps/recording.ts';
+
+/** The package that instrumented code imports, and its variable there. */
+export const tracerPackage = 'lockstep/tracer';
+export const tracerName = '__tracer';
+
+/** One run of a node's handler. `nth` counts the earlier runs of that kind on the node in the same millisecond. */
+export interface Handler {
+  node: string;
+  kind: string;
+  at: number;
+  nth: number;
+}
+
+/** The calls to record. A call's ID is its position among all calls of the test, over all of its cases. */
+export interface Plan {
+  /** `quota` is the number of steps after which a call's repeated lines are left out. */
+  calls: { id: number; quota: number }[];
+  /** An endless call, and the number of its steps after which the recording ends. */
+  stop?: { id: number; after: number } | undefined;
+}
+
+export interface StepsJob {
+  /** Absent in the first run, which makes it. */
+  plan?: Plan | undefined;
+  /** Set if the test did not end when it was graded. A call that takes this long then counts as endless. */
+  patienceMs?: number | undefined;
+  /** Whether it failed because some data grew too large. A long call that throws then counts as endless too. */
+  isOverflow?: boolean;
+  /** The number of the call to open at. */
+  call?: number | undefined;
+  handler?: Handler | undefined;
+}
+
+export const refusals = {
+  speed: 'This test measures speed, which recording its steps would distort.',
+  memory: 'This test measures memory, which recording its steps would distort.',
+  noCalls: 'This test failed without running any of your functions.',
+  differs:
+    'This test takes another course each time it runs. The usual causes are random numbers and the real time.',
+};
+
+/** A recording without what `recordSteps` works out itself. `focus` is an index into its calls. */
+export type RawRecording = Pick<Recording, 'calls' | 'callCount' | 'steps' | 'isStopped'> & {
+  focus?: number | undefined;
+};
+
+/** What a run has found so far. Each result replaces the previous one. */
+export interface StepsResult {
+  plan?: Plan | undefined;
+  recording?: RawRecording | undefined;
+  refusal?: keyof typeof refusals | undefined;
+}
+
+/** `result` is a `StepsResult` as JSON. With `shouldStop`, the test will not end, or need not. */
+export interface StepsEvent {
+  type: 'steps';
+  result: string;
+  shouldStop: boolean;
+}

@@ -1,0 +1,61 @@
+import type { Handler, Plan, StepsJob } from './job.ts';
+
+/** What the first run knows about a call. */
+export interface CallNote {
+  readonly id: number;
+  /** Its position in its case. */
+  readonly number: number;
+  readonly name: string;
+  readonly handler: Handler | undefined;
+}
+
+/** How many calls are recorded: in all, and directly before and after the focus. */
+const callLimits = { total: 100, before: 40, after: 10 };
+/** The steps that are recorded without a gap: in the focus, and in all other calls together. */
+const quotas = { focus: 2_000, shared: 2_000 };
+
+/** The call that the job asks for. If a handler is not the learner's, it is the learner's last one before it. */
+export function requestedCall<Note extends CallNote>(
+  calls: readonly Note[],
+  job: StepsJob,
+): Note | undefined {
+  if (job.call !== undefined) return calls.find(({ number }) => number === job.call);
+  if (!job.handler) return undefined;
+  const { node, kind, at, nth } = job.handler;
+  const similar = calls.filter(({ handler }) => handler?.node === node && handler.kind === kind);
+  // A paused node handles a request later than the trace shows it.
+  const later = similar.filter(({ handler }) => handler && handler.at >= at);
+  const first = later.find(({ handler }) => handler?.nth === nth) ?? later[0];
+  const exact = later.findLast(({ handler }) => handler === first?.handler);
+  return exact ?? calls.findLast(({ handler }) => handler && handler.at <= at);
+}
+
+/**
+ * Chooses the calls around the focus, or else the last ones. The remaining room goes to each function's latest calls
+ * before those, so that a thousand lookups do not push out the three calls that built the structure.
+ */
+export function makePlan(calls: readonly CallNote[], focus?: CallNote, stuck?: CallNote): Plan {
+  const centre = focus ? calls.indexOf(focus) : calls.length - 1;
+  const start = Math.max(0, centre - callLimits.before);
+  const end = centre + 1 + callLimits.after;
+  const candidates = [...calls.slice(start, end), ...rarestFirst(calls.slice(0, start)), ...calls.slice(end)];
+  const ids = candidates.slice(0, callLimits.total).map(({ id }) => id);
+  if (stuck && !ids.includes(stuck.id)) ids.push(stuck.id);
+  ids.sort((one, other) => one - other);
+  const share = Math.floor(quotas.shared / ids.length);
+  return { calls: ids.map((id) => ({ id, quota: id === focus?.id ? quotas.focus : share })) };
+}
+
+/** The last call of each function on each node, then the last but one, and so on. */
+function rarestFirst(calls: readonly CallNote[]): CallNote[] {
+  const counts = new Map<string, number>();
+  const rounds: CallNote[][] = [];
+  for (const call of calls.toReversed()) {
+    const key = `${call.handler?.node} ${call.name}`;
+    const round = counts.get(key) ?? 0;
+    counts.set(key, round + 1);
+    rounds[round] ??= [];
+    rounds[round].push(call);
+  }
+  return rounds.flat();
+}

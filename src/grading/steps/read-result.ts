@@ -1,0 +1,91 @@
+/** Validates what the recorder sends. It shares its sandbox with the learner's code, so it is not trusted. */
+import type { Step } from '../../domain/steps/recording.ts';
+import { z } from '../../domain/zod.ts';
+import { refusals, type RawRecording, type StepsResult } from './job.ts';
+
+/** In characters. The recorder's own limits keep a result far below this. */
+const maxLength = 40_000_000;
+
+const count = z.int().nonnegative();
+const valueSchema = z.union([z.string(), z.object({ ref: count })]);
+const entriesSchema = z.array(z.tuple([valueSchema, valueSchema]));
+
+const objectSchema = z.object({
+  kind: z.enum(['object', 'array', 'map', 'set']),
+  name: z.string(),
+  entries: entriesSchema,
+  omitted: count.optional(),
+});
+
+const frameSchema = z.object({
+  id: count,
+  name: z.string(),
+  file: z.string(),
+  line: count,
+  variables: entriesSchema,
+});
+
+const stepSchema = z.object({
+  kind: z.enum(['line', 'return', 'throw']),
+  call: count,
+  stack: z.array(frameSchema).min(1),
+  omittedFrames: count.optional(),
+  skipped: count.optional(),
+  objects: z.record(z.string().regex(/^\d+$/), objectSchema),
+  result: valueSchema.optional(),
+  printed: z.array(z.string()).optional(),
+});
+
+const callSchema = z.object({
+  text: z.string(),
+  number: count,
+  outcome: z.string().optional(),
+  hasThrown: z.boolean().optional(),
+  node: z.string().optional(),
+  at: z.number().optional(),
+});
+
+const recordingSchema = z.object({
+  calls: z.array(callSchema),
+  callCount: count,
+  steps: z.array(stepSchema).min(1),
+  focus: count.optional(),
+  isStopped: z.boolean().optional(),
+});
+
+const planSchema = z.object({
+  calls: z.array(z.object({ id: count, quota: count })),
+  stop: z.object({ id: count, after: count }).optional(),
+});
+
+const resultSchema = z.object({
+  plan: planSchema.optional(),
+  recording: recordingSchema.refine(isConsistent).optional(),
+  refusal: z.enum(Object.keys(refusals) as (keyof typeof refusals)[]).optional(),
+});
+
+function refsIn({ stack, objects, result }: Step): number[] {
+  const variables = stack.flatMap((frame) => frame.variables);
+  const entries = Object.values(objects).flatMap((object) => object.entries);
+  const values = [result, ...variables.flat(), ...entries.flat()];
+  return values.filter((value) => typeof value === 'object').map(({ ref }) => ref);
+}
+
+/** Whether every index and reference leads somewhere. */
+function isConsistent({ calls, steps, focus = 0 }: RawRecording): boolean {
+  const known = new Set<number>();
+  for (const step of steps) {
+    for (const ref of Object.keys(step.objects)) known.add(Number(ref));
+    if (step.call >= calls.length || !refsIn(step).every((ref) => known.has(ref))) return false;
+  }
+  return focus < calls.length;
+}
+
+/** Undefined if the text is not a valid result. */
+export function readResult(text: string): StepsResult | undefined {
+  try {
+    return text.length > maxLength ? undefined : resultSchema.parse(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,169 @@
+import { isTestFile, withoutTestFiles, type Files } from '../../domain/files.ts';
+import type { Limits } from '../../domain/kata/kata.ts';
+import type { Failure, Report, TestRef } from '../../domain/report.ts';
+import type { NoRecording, Recording } from '../../domain/steps/recording.ts';
+import { plural } from '../../domain/text.ts';
+import type { RunEvent } from '../core/events.ts';
+import { grade } from '../core/grade.ts';
+import type { Runtime, StageSuite } from '../core/runtime.ts';
+import { instrument } from './javascript/instrument.ts';
+import { refusals, type RawRecording, type StepsJob, type StepsResult } from './job.ts';
+import { handlerOf, openingStep } from './opening.ts';
+import { readResult } from './read-result.ts';
+
+export interface StepsRequest {
+  test: Pick<TestRef, 'id' | 'stage'>;
+  /** The test's first failure. */
+  failure: Failure;
+  files: Files;
+  /** The one whose ID is the test's stage is run. */
+  suites: StageSuite[];
+  hiddenSuites?: StageSuite[] | undefined;
+  limits: Limits;
+  seed?: number | undefined;
+  /** An index into the events of the failure's trace. The recording opens at that event's handler. */
+  event?: number | undefined;
+  /** The `number` of the call to open at, which may be one that an earlier recording left out or shortened. */
+  call?: number | undefined;
+}
+
+/** How long a call may take before it counts as endless, in a test that did not end. */
+const patienceMs = { javascript: 1_000, python: 3_000 };
+/** Recording makes a test several times slower. */
+const slowdown = 4;
+
+/** Records the steps of a failed test. It runs the test twice: to choose the calls, and to record them. */
+export async function recordSteps(
+  request: StepsRequest,
+  runtime: Runtime,
+  signal?: AbortSignal,
+): Promise<Recording | NoRecording> {
+  const { failure, event, call } = request;
+  const handler = handlerOf(failure, event);
+  const noHandler = { reason: 'None of your code ran for this event.' };
+  if (event !== undefined && !handler) return noHandler;
+  const patience = runtime.prepare ? patienceMs.python : patienceMs.javascript;
+  const job = {
+    handler,
+    call,
+    isOverflow: isOverflow(failure),
+    patienceMs: mayHang(failure) ? patience : undefined,
+  };
+
+  const first = await run(request, job, runtime, signal);
+  if ('reason' in first) return first;
+  const second = await run(request, { ...job, plan: first.plan }, runtime, signal);
+  if ('reason' in second) return second;
+  if (!second.recording) return { reason: refusals.differs };
+
+  const { focus = -1, ...recording } = second.recording;
+  if (event !== undefined && call === undefined && recording.calls[focus]?.node !== handler?.node)
+    return noHandler;
+  return { ...recording, openAt: openingStep(second.recording, failure), cut: describeCut(recording) };
+}
+
+/** Makes a runtime instrument the learner's TypeScript. Python has its own tracing. */
+export const instrumenting = (runtime: Runtime): Runtime => ({
+  ...runtime,
+  async run(job, onEvent, signal) {
+    const modules = { ...job.modules };
+    for (const [path, code] of Object.entries(job.python ? {} : modules)) {
+      try {
+        if (!isTestFile(path)) modules[path] = instrument(code, path);
+      } catch (error) {
+        // The engine reports it if the test imports this file.
+        if (!(error instanceof SyntaxError)) throw error;
+      }
+    }
+    return runtime.run({ ...job, modules }, onEvent, signal);
+  },
+});
+
+/** The errors of the JavaScript engines, and of Python, for data that has grown too large. */
+const isOverflow = ({ message }: Failure): boolean =>
+  /invalid (?:array|string) length|maximum size exceeded|size overflow|out of memory|MemoryError/i.test(
+    message,
+  );
+
+/** A test that hangs while it shrinks a case keeps the failure that it had found. */
+const wasShrinking = ({ story }: Failure): boolean =>
+  /Shrinking has not finished|before shrinking/.test(story?.[0] ?? '');
+
+const mayHang = (failure: Failure): boolean =>
+  failure.kind === 'timeout' || failure.kind === 'crash' || isOverflow(failure) || wasShrinking(failure);
+
+async function run(
+  { test, failure, files, suites, hiddenSuites, limits, seed }: StepsRequest,
+  steps: StepsJob,
+  runtime: Runtime,
+  signal: AbortSignal | undefined,
+): Promise<StepsResult | NoRecording> {
+  const stages = suites.filter(({ id }) => id === test.stage);
+  const factor = failure.kind === 'timeout' && !steps.plan ? 1 : slowdown;
+  const request = {
+    files: stages[0]?.own ? files : withoutTestFiles(files),
+    stages,
+    hiddenSuites,
+    limits: { ...limits, testMs: factor * limits.testMs, suiteMs: factor * limits.suiteMs },
+    seed: failure.rerunSeed ?? seed,
+    only: test.id,
+    stopAtFailure: true,
+    steps,
+  };
+  const controller = new AbortController();
+  const stop = (): void => controller.abort();
+  let latest = { result: '{}', shouldStop: false };
+  const onEvent = (event: RunEvent): void => {
+    if (event.type === 'steps') latest = event;
+    const lacksTest = event.type === 'stage-started' && !event.tests.some(({ id }) => id === test.id);
+    if (latest.shouldStop || (lacksTest && event.tests.length > 0)) stop();
+  };
+  signal?.addEventListener('abort', stop);
+  if (signal?.aborted) stop();
+  const report = await grade(request, instrumenting(runtime), onEvent, controller.signal);
+  signal?.removeEventListener('abort', stop);
+  if (signal?.aborted) return { reason: 'The recording was stopped.' };
+
+  const result = readResult(latest.result);
+  if (!result) return { reason: 'The recording of this test is damaged.' };
+  const isCutShort = latest.shouldStop || result.plan?.stop !== undefined;
+  const mismatch = isCutShort ? undefined : explainMismatch(report, test.id, failure);
+  if (mismatch) return { reason: mismatch };
+  if (result.refusal) return { reason: refusals[result.refusal] };
+  return result.plan || result.recording ? result : { reason: tooLong };
+}
+
+const tooLong = 'This test takes too long to record, and no single call of your code is endless.';
+
+/** Says why a run does not show the failure, unless it does. */
+function explainMismatch(
+  { stages: [stage], death }: Report,
+  id: string,
+  failure: Failure,
+): string | undefined {
+  const test = stage?.tests.find((each) => each.id === id);
+  const cause = stage?.tests.length ? undefined : (death ?? stage?.failures[0]);
+  if (!test) return cause?.message ?? 'This test no longer exists. Run the tests again.';
+  if (test.outcome === 'passed')
+    return 'This test passes now. If your code is unchanged, it depends on an earlier test, on random numbers or on the real time.';
+  if (test.outcome === 'timeout') return tooLong;
+  if (test.outcome === 'crashed') return 'This test crashes the runtime before its steps can be recorded.';
+  if (wasShrinking(failure) || test.failures.some((other) => isSameFailure(failure, other))) return undefined;
+  return 'This test fails differently now. If your code is unchanged, it depends on an earlier test, on random numbers or on the real time.';
+}
+
+/** An error's message may quote the instrumented code, so it is enough that the same line throws. */
+function isSameFailure(one: Failure, other: Failure): boolean {
+  const isThrown = one.kind === 'error' && one.location !== undefined && one.location.method === undefined;
+  const isSameLine =
+    one.location?.file === other.location?.file && one.location?.line === other.location?.line;
+  return one.kind === other.kind && (one.message === other.message || (isThrown && isSameLine));
+}
+
+function describeCut({ calls, callCount, steps }: RawRecording): string | undefined {
+  const skipped = steps.reduce((sum, step) => sum + (step.skipped ?? 0), 0);
+  const parts: string[] = [];
+  if (callCount > calls.length) parts.push(plural(callCount - calls.length, 'call'));
+  if (skipped > 0) parts.push(`${plural(skipped, 'step')} of long calls`);
+  return parts.length > 0 ? `The recording leaves out ${parts.join(' and ')}.` : undefined;
+}

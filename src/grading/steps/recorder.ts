@@ -1,0 +1,221 @@
+/** The part of the recorder that runs in the sandbox, for every language. `README.md` explains its two runs. */
+import type { Step } from '../../domain/steps/recording.ts';
+import type { StepListener } from '../../kit/step-hooks.ts';
+import { testCase } from '../../kit/test-case.ts';
+import { idleIntervalMs, type EngineEvent } from '../core/events.ts';
+import { CaseCalls } from './case-calls.ts';
+import type { Handler, Plan, StepsEvent, StepsJob, StepsResult } from './job.ts';
+import type { Snapshot, StepRecorder, TracedCall } from './language.ts';
+import { makePlan, requestedCall, type CallNote } from './plan.ts';
+import { CallLog, StepLog } from './step-log.ts';
+
+const now = performance.now.bind(performance);
+
+/** A call that may be endless looks at the clock once in this many steps. */
+const stepsPerCheck = 128;
+/** A call that has taken this long is reported in advance, because it may use up the memory. */
+const suspectAfterMs = 10;
+
+const cases = new WeakMap<object, CaseCalls<RunningCall>>();
+
+/** The running case. After a test has failed, it is the smallest failing one. */
+function currentCase(): CaseCalls<RunningCall> {
+  const key = testCase.current.simulation ?? testCase.current;
+  const known = cases.get(key);
+  if (known) return known;
+  const calls = new CaseCalls<RunningCall>();
+  cases.set(key, calls);
+  return calls;
+}
+
+export class Recorder implements StepRecorder, StepListener {
+  readonly job: StepsJob;
+  /** The call that made the last step, until it ends. */
+  running: RunningCall | undefined;
+  /** The time for which the test has been waiting without a step. */
+  idleMs = 0;
+  readonly #emit: (event: StepsEvent) => void;
+  readonly #quotas: Map<number, number>;
+  #isActive = false;
+  #callCount = 0;
+  #log = new StepLog();
+  #storyText: string | undefined;
+
+  constructor(job: StepsJob, emit: (event: StepsEvent) => void) {
+    this.job = job;
+    this.#emit = emit;
+    this.#quotas = new Map(job.plan?.calls.map(({ id, quota }) => [id, quota]));
+  }
+
+  /** Must see each of the engine's events before it is sent. */
+  observe({ type }: EngineEvent): void {
+    if (type === 'test-started') {
+      this.#isActive = true;
+      this.#callCount = 0;
+      this.#log = new StepLog();
+    }
+    if (!this.#isActive) return;
+    if (type === 'test-finished') this.#finish(false);
+    if (type !== 'idle') return;
+    this.idleMs += idleIntervalMs;
+    if (2 * this.idleMs >= (this.job.patienceMs ?? Infinity)) this.#finish(true);
+  }
+
+  beginCall(name: string): TracedCall | undefined {
+    if (!this.#isActive || testCase.current.isRepeat) return undefined;
+    const call = new RunningCall(this, this.#callCount++, name);
+    const storyText = this.#takeStoryText(name);
+    const quota = this.#quotas.get(call.id);
+    if (quota !== undefined) call.recordIn(this.#log, quota, storyText);
+    this.running = call;
+    return call;
+  }
+
+  onStoryCall(text: string): void {
+    this.#storyText = text;
+  }
+
+  onMeasurement(what: 'speed' | 'memory'): void {
+    this.send({ refusal: what }, true);
+  }
+
+  /** Formatting is slow, and the first run must time an endless loop as the second will run it. */
+  wantsOutput(): boolean {
+    return this.running?.needsSteps === true;
+  }
+
+  print(text: string): void {
+    this.running?.log?.print(text);
+  }
+
+  send(result: StepsResult, shouldStop: boolean): void {
+    if (this.#isActive) this.#emit({ type: 'steps', result: JSON.stringify(result), shouldStop });
+    if (shouldStop) this.#isActive = false;
+  }
+
+  /** The plan or, in the second run, the recording. `stopAfter` is set if `stuck` is in an endless loop. */
+  resultOf(calls: CaseCalls<RunningCall>, stuck?: RunningCall, stopAfter?: number): StepsResult {
+    if (calls.count === 0) return { refusal: 'noCalls' };
+    const focus = requestedCall(calls.notes, this.job) ?? stuck;
+    const stop = stuck && stopAfter !== undefined ? { id: stuck.id, after: stopAfter } : undefined;
+    const plan: Plan = { ...makePlan(calls.notes, focus, stuck), stop };
+    if (!this.job.plan) return { plan };
+    // Other calls go on during an asynchronous loop, which the two runs stop at different times.
+    if (!stop && JSON.stringify(plan.calls) !== JSON.stringify(this.job.plan.calls))
+      return { refusal: 'differs' };
+    const { steps, calls: recorded } = this.#log;
+    const isStopped = stop && true;
+    return {
+      recording: { steps, calls: recorded, callCount: calls.count, focus: focus?.log?.index, isStopped },
+    };
+  }
+
+  #finish(isWaiting: boolean): void {
+    const calls = currentCase();
+    const pending = isWaiting ? calls.notes.findLast(({ hasEnded }) => !hasEnded) : undefined;
+    this.send(this.resultOf(calls, pending), isWaiting);
+    this.#isActive = false;
+  }
+
+  /** The story's text, if it is about this function. A field's initialiser, for example, runs before the constructor. */
+  #takeStoryText(name: string): string | undefined {
+    const text = this.#storyText;
+    const callee = text?.split('(', 1)[0]?.split(/[ .]/).at(-1);
+    if (callee !== name) return undefined;
+    this.#storyText = undefined;
+    return text;
+  }
+}
+
+class RunningCall implements TracedCall, CallNote {
+  readonly id: number;
+  readonly number: number;
+  readonly name: string;
+  readonly handler: Handler | undefined;
+  isRecorded = false;
+  needsSteps: boolean;
+  hasEnded = false;
+  log: CallLog | undefined;
+  readonly #recorder: Recorder;
+  readonly #case = currentCase();
+  #isListed = false;
+  #steps = 0;
+  #startedAt: number | undefined;
+  /** For an endless call, the number of steps to record. In the first run, it is set once the call is suspect. */
+  #stopAfter: number | undefined;
+
+  constructor(recorder: Recorder, id: number, name: string) {
+    const { plan, patienceMs } = recorder.job;
+    const sim = testCase.current.simulation?.sim;
+    this.#recorder = recorder;
+    this.id = id;
+    this.number = this.#case.count;
+    this.name = name;
+    this.handler = sim && this.#case.handlerIn(sim);
+    this.needsSteps = patienceMs !== undefined;
+    if (plan?.stop?.id === id) this.#stopAfter = plan.stop.after;
+    // The simulator reads a node's state after each handler. Such a call matters only if it goes wrong.
+    if (!sim?.running || this.handler) this.#list();
+  }
+
+  recordIn(log: StepLog, quota: number, storyText = ''): void {
+    const call = { text: storyText, number: this.number, node: this.handler?.node, at: this.handler?.at };
+    this.log = new CallLog(log, call, quota, this.#stopAfter);
+    this.isRecorded = true;
+    this.needsSteps = true;
+    this.#list();
+  }
+
+  describe(text: string): void {
+    if (this.log) this.log.call.text ||= text;
+  }
+
+  step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
+    this.#recorder.running = this;
+    this.#recorder.idleMs = 0;
+    this.#steps += 1;
+    if (this.#steps % stepsPerCheck === 0) this.#checkTime();
+    return this.log?.wants(this.#steps, kind, file, line, isLast) ?? false;
+  }
+
+  record(snapshot: Snapshot): void {
+    this.log?.record(snapshot);
+    if (this.#steps !== this.#stopAfter) return;
+    this.#reportLoop(true);
+    this.log = undefined;
+  }
+
+  end(kind: 'return' | 'throw', outcome?: string): void {
+    this.hasEnded = true;
+    this.#recorder.running = undefined;
+    if (kind === 'throw') this.#list();
+    if (this.log) Object.assign(this.log.call, { outcome }, kind === 'throw' && { hasThrown: true });
+    if (this.#stopAfter === undefined) return;
+    // A loop that fills an array or a string ends with an error.
+    if (kind === 'throw' && this.#recorder.job.isOverflow) this.#reportLoop(true);
+    else this.#recorder.send({}, false);
+  }
+
+  #list(): void {
+    if (!this.#isListed) this.#case.add(this);
+    this.#isListed = true;
+  }
+
+  #checkTime(): void {
+    const { plan, patienceMs } = this.#recorder.job;
+    if (plan || patienceMs === undefined) return;
+    this.#startedAt ??= now();
+    const elapsedMs = now() - this.#startedAt;
+    // The second run repeats only a part of the loop, to save time and memory.
+    const part = Math.max(stepsPerCheck, this.#steps / 8);
+    const hasDoubled = part >= 2 * (this.#stopAfter ?? 0);
+    if (elapsedMs < suspectAfterMs || (!hasDoubled && elapsedMs < patienceMs)) return;
+    this.#stopAfter = part;
+    this.#reportLoop(elapsedMs >= patienceMs);
+  }
+
+  #reportLoop(shouldStop: boolean): void {
+    this.#list();
+    this.#recorder.send(this.#recorder.resultOf(this.#case, this, this.#stopAfter), shouldStop);
+  }
+}

@@ -1,0 +1,97 @@
+import type { Call, Step } from '../../domain/steps/recording.ts';
+import { plural, truncate } from '../../domain/text.ts';
+import type { Snapshot } from './language.ts';
+
+/** Beyond its quota, a call records a line only this many times. Every line that ran is thus seen. */
+const maxVisits = 3;
+/** The steps that are recorded before an endless call is stopped, and the quota for its beginning. */
+const endlessSteps = 60;
+/** In characters of JSON: what a call may use, and how much more for each step of its quota. */
+const sizeLimits = { perCall: 50_000, perStep: 1_000 };
+/** The output that one step keeps. */
+const printLimits = { lines: 20, length: 1_000 };
+
+/** The steps of a run. Each keeps only the objects that have changed. */
+export class StepLog {
+  readonly calls: Call[] = [];
+  readonly steps: Step[] = [];
+  /** Each object's latest state, as JSON. */
+  readonly #states = new Map<string, string>();
+
+  /** Returns the size of what was kept. */
+  add(step: Step): number {
+    const objects: Step['objects'] = {};
+    for (const [ref, state] of Object.entries(step.objects)) {
+      const text = JSON.stringify(state);
+      if (this.#states.get(ref) === text) continue;
+      this.#states.set(ref, text);
+      objects[Number(ref)] = state;
+    }
+    const kept = { ...step, objects };
+    this.steps.push(kept);
+    return JSON.stringify(kept).length;
+  }
+}
+
+/** Chooses which steps of one call go into the log. */
+export class CallLog {
+  readonly call: Call;
+  readonly index: number;
+  readonly #log: StepLog;
+  readonly #quota: number;
+  readonly #tailFrom: number;
+  readonly #visits = new Map<string, number[]>();
+  #sizeLeft: number;
+  #skipped = 0;
+  #printed: string[] = [];
+  #printedCount = 0;
+
+  /** `stopAfter` is set for an endless call. */
+  constructor(log: StepLog, call: Call, quota: number, stopAfter: number | undefined) {
+    this.call = call;
+    this.index = log.calls.push(call) - 1;
+    this.#log = log;
+    this.#quota = stopAfter === undefined ? quota : endlessSteps;
+    this.#tailFrom = (stopAfter ?? Infinity) - endlessSteps;
+    this.#sizeLeft = sizeLimits.perCall + quota * sizeLimits.perStep;
+  }
+
+  /** Whether to record the call's step with this number. */
+  wants(number: number, kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
+    const isNew = this.#visit(kind, file, line) <= maxVisits;
+    const fits = this.#sizeLeft > 0 && (isNew || number <= this.#quota);
+    const isWanted = fits || isLast || number > this.#tailFrom;
+    if (!isWanted) this.#skipped += 1;
+    return isWanted;
+  }
+
+  record(snapshot: Snapshot): void {
+    const dropped = this.#printedCount - this.#printed.length;
+    if (dropped > 0) this.#printed.push(`… ${plural(dropped, 'more line')}`);
+    this.#sizeLeft -= this.#log.add({
+      ...snapshot,
+      call: this.index,
+      ...(this.#skipped > 0 && { skipped: this.#skipped }),
+      ...(this.#printedCount > 0 && { printed: this.#printed }),
+    });
+    this.#skipped = 0;
+    this.#printed = [];
+    this.#printedCount = 0;
+  }
+
+  print(text: string): void {
+    this.#printedCount += 1;
+    if (this.#printedCount <= printLimits.lines) this.#printed.push(truncate(text, printLimits.length));
+  }
+
+  /** Counts a visit. It runs millions of times in an endless loop, so it builds no key. */
+  #visit(kind: Step['kind'], file: string, line: number): number {
+    const counts = this.#visits.get(file) ?? [];
+    if (counts.length === 0) this.#visits.set(file, counts);
+    const slot = kinds.length * line + kinds.indexOf(kind);
+    counts[slot] = (counts[slot] ?? 0) + 1;
+    return counts[slot];
+  }
+}
+
+const kinds: readonly Step['kind'][] = ['line', 'return', 'throw'];
