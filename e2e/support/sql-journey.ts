@@ -37,6 +37,8 @@ export async function sqlJourney(
   host.unreachable = everything;
   await navigate(tab, host.origin + '/offline/');
   await navigate(tab, host.origin + lesson);
+  // The editor usually reopens by itself, but that depends on a write during unloading, which can be lost.
+  await tab.evaluate(`document.querySelector('${cell} .astro-code').click()`);
   await expectText(tab, `${cell} [data-hint]`, 'to run');
   await run('Ran 2 statements');
   await expectText(tab, `${cell} .sql-table`, 'distance5');
