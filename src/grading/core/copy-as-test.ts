@@ -12,6 +12,8 @@ export interface CopyRequest {
   loadSolution: () => Promise<Files | undefined>;
   suites: StageSuite[];
   limits: Limits;
+  /** Whether the files are Python. The copy is then a test for pytest. */
+  isPython?: boolean;
 }
 
 /**
@@ -33,6 +35,12 @@ export interface NoCopy {
 /** A longer test is no help in finding a bug. */
 const maxLines = 80;
 
+/** The name of the file for the nth copy, counting from 1. */
+export function copyFileName(number: number, isPython: boolean): string {
+  const words = number === 1 ? ['copied'] : ['copied', number];
+  return isPython ? `test_${words.join('_')}.py` : `${words.join('-')}.test.ts`;
+}
+
 const none = (reason: string): NoCopy => ({ kind: 'none', reason });
 
 /**
@@ -45,7 +53,7 @@ export async function copyAsTest(
   runtime: Runtime,
   signal?: AbortSignal,
 ): Promise<CopiedTest | NoCopy> {
-  const { test, suites, limits } = request;
+  const { test, suites, limits, isPython = false } = request;
   const files = withoutTestFiles(request.files);
   const stages = suites.filter(({ id }) => id === test.stage);
   // Recording makes a test several times slower.
@@ -62,7 +70,7 @@ export async function copyAsTest(
 
   const run = async (code: Files, sources: readonly string[]): Promise<(TestReport | undefined)[]> => {
     if (sources.length === 0) return [];
-    const tests = Object.fromEntries(sources.map((source, i) => [`copy-${String(i)}.test.ts`, source]));
+    const tests = Object.fromEntries(sources.map((source, i) => [copyFileName(i + 1, isPython), source]));
     const own = Object.keys(tests).map((path) => ({ id: path, path, code: '', own: true }));
     const trial = {
       files: { ...code, ...tests },

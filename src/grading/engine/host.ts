@@ -3,11 +3,14 @@ import type { EngineEvent } from '../core/events.ts';
 import type { Job } from '../core/runtime.ts';
 import type { ProgramJob, ProgramUnderTest } from '../programs/program-under-test.ts';
 import type { StepRecorder } from '../steps/language.ts';
+import type { Syntax } from './copy/recording.ts';
 
 /** A running interpreter with the learner's files. */
 export interface PythonSession {
   /** The packages that the stand-in files and the suites of the learner's own tests import. */
   packages: Record<string, object>;
+  /** How _Copy as test_ writes for pytest. */
+  testSyntax(): Syntax;
   /** Loads the learner's modules afresh. Throws what they raise. */
   startStage(id: string): void;
   /** Whether the interpreter has ended, so that no further stage can run. */

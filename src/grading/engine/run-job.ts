@@ -156,7 +156,7 @@ function prepareStage(
       stage.missingExport ??= error;
     },
   };
-  const environment = job.record ? recordingEnvironment(plain) : plain;
+  const environment = job.record ? recordingEnvironment(plain, python?.testSyntax()) : plain;
   hiddenSimulationHook.run = (test, schedule) =>
     runHiddenSimulation(plain, job.hiddenSuites ?? [], test, schedule);
   const stage: StageRun = {

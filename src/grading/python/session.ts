@@ -8,6 +8,7 @@ import { connectProgram } from '../programs/program-under-test.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
 import { Bridge, type Send } from './bridge.ts';
 import { limitCalls } from './call-limit.ts';
+import { createPytestSyntax } from './copy/pytest-syntax.ts';
 import { Entropy } from './entropy.ts';
 import { loadInterpreter } from './interpreter.ts';
 import type { LongCalls } from './long-calls.ts';
@@ -77,6 +78,7 @@ export async function startPython(
       'lockstep/kit': { ...kit, print: sentences.print },
       ...(program && { [standInPackage]: program.exports }),
     },
+    testSyntax: () => createPytestSyntax(job.python as PythonJob),
     startStage(id) {
       entropy.seed(id);
       bridge.control('start_stage', declared?.types ?? '', program ? 'main.py' : '');

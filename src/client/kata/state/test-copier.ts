@@ -2,6 +2,7 @@ import type { Files } from '../../../domain/files.ts';
 import { once } from '../../../domain/once.ts';
 import {
   copyAsTest,
+  copyFileName,
   type CopiedTest,
   type CopyRequest,
   type NoCopy,
@@ -12,6 +13,7 @@ import { fetchFile } from '../../../browser/loading/fetch-file.ts';
 import type { PageData } from '../page-data.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
 import { createLimiter } from '../../../domain/limiter.ts';
+import type { Python } from './python.ts';
 
 /** Turns failed hidden tests into tests of the learner's own. */
 export interface TestCopier {
@@ -24,29 +26,39 @@ export interface TestCopier {
   add(source: string): string;
 }
 
+const noSimulator: NoCopy = { kind: 'none', reason: 'pytest cannot run the simulated cluster' };
+
 export function createTestCopier(
   data: PageData,
   { autosave }: CodeState,
   hiddenSuites: () => Promise<StageSuite[]>,
+  python: Python | undefined,
 ): TestCopier {
-  const loadSolution = once(
-    async () => data.solution && (JSON.parse(await (await fetchFile(data.solution.url)).text()) as Files),
-  );
+  const isPython = python !== undefined;
+  const loadSolution = once(async () => {
+    if (!data.solution) return undefined;
+    const response = await fetchFile(data.solution.url);
+    const solution = JSON.parse(await response.text()) as Files;
+    // A solution in Python has only the files that differ from the starter.
+    return isPython ? { ...data.starter, ...solution } : solution;
+  });
   // The learner can open many failures at once.
   const limit = createLimiter(1);
   return {
     copy: (test, signal) =>
       limit(async () => {
         if (signal.aborted) return undefined;
+        if (isPython && data.kata.program) return noSimulator;
         const { files } = autosave.session;
         const request = { test, files, loadSolution, suites: await hiddenSuites(), limits: data.kata.limits };
-        return copyAsTest(request, workerRuntime(), signal);
+        const runtime = python ? await python.load() : workerRuntime();
+        return copyAsTest({ ...request, isPython }, runtime, signal);
       }),
     add(source) {
       const { files } = autosave.session;
       const taken = new Set(Object.keys(files).map((path) => path.toLowerCase()));
-      let name = 'copied.test.ts';
-      for (let n = 2; taken.has(name); n++) name = `copied-${n}.test.ts`;
+      let name = copyFileName(1, isPython);
+      for (let n = 2; taken.has(name); n++) name = copyFileName(n, isPython);
       autosave.setFiles({ ...files, [name]: source });
       return name;
     },

@@ -179,7 +179,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     notices,
     history: createHistory(data, store, code, notices),
     fileActions: createFileActions(data, code, layout.activeFile, notices),
-    testCopier: createTestCopier(data, code, hiddenSuites),
+    testCopier: createTestCopier(data, code, hiddenSuites, python),
     exportActions,
     imports: createImportActions({ data, code, layout, notices, importExport: exportActions.importAll }),
     languages: (data.languages ?? []).filter((each) => each !== language),

@@ -1,6 +1,6 @@
-import { accessor, isPlainObject } from '../../../kit/literal.ts';
-import { currentRecording, type Assertion, type Recording } from './recording.ts';
-import { imported } from './script.ts';
+import { isPlainObject } from '../../../kit/literal.ts';
+import { currentRecording } from './current-recording.ts';
+import type { Assertion, Recording, Syntax } from './recording.ts';
 
 /** Wraps Vitest's `expect`, so that the recording learns which assertion failed. */
 export function recordExpect<Expect extends object>(expect: Expect): Expect {
@@ -83,37 +83,31 @@ function* claimsOf(recording: Recording, claim: Claim, depth = 0): Generator<Cla
   }
 }
 
-/** An observed value or a part of it. `path` is the code that selects the part. */
-interface Part {
-  readonly observation: Observation;
-  readonly path: string;
-  readonly value: unknown;
+/** An observed value, at depth 0, or a part of it. */
+interface Part extends Observation {
+  /** The observation's code, and then the keys that lead to the part. */
+  readonly name: string;
   readonly depth: number;
 }
 
-function* partsOf(part: Part): Generator<Part> {
+function* partsOf(syntax: Syntax, part: Part): Generator<Part> {
   yield part;
-  const { observation, path, value, depth } = part;
+  const { script, value, depth } = part;
   if (!isContainer(value) || depth === maxDepth) return;
-  const child = (suffix: string, item: unknown): Part => ({
-    observation,
-    path: path + suffix,
-    value: item,
-    depth: depth + 1,
-  });
+  const whole = part.code.startsWith('await ') ? `(${part.code})` : part.code;
+  const child = (key: string, code: string, item: unknown): Part => ({ name: `${part.name} ${key}`, code, value: item, script, depth: depth + 1 });
   if (Array.isArray(value)) {
-    yield child('?.length', value.length);
-    if (value.every((item) => typeof item === 'string')) yield child('?.toSorted()', value.toSorted());
-    const [first] = value as unknown[];
-    for (const key of isContainer(first) ? Object.keys(first).slice(0, 6) : [])
-      if (value.every(isContainer))
-        yield child(
-          `?.map((item) => item${accessor(key)})`,
-          value.map((item) => item[key]),
-        );
+    yield child('length', syntax.length(whole), value.length);
+    if (value.every((item) => typeof item === 'string')) yield child('sorted', syntax.sorted(whole), value.toSorted());
+    const rows = value.every(isContainer) ? value : [];
+    const [first = {}] = rows;
+    for (const key of Object.keys(first).slice(0, 6)) {
+      const column = rows.map((row) => row[key]);
+      yield child(key, syntax.column(whole, first, key), column);
+    }
   }
   for (const [key, item] of Object.entries(value).slice(0, 12))
-    yield* partsOf(child(`?.${accessor(key).replace(/^\./, '')}`, item));
+    yield* partsOf(syntax, child(key, syntax.field(whole, value, key), item));
 }
 
 /**
@@ -123,29 +117,29 @@ function* partsOf(part: Part): Generator<Part> {
  */
 export function assertionScripts(recording: Recording, observations: readonly Observation[]): string[] {
   if (!recording.assertion) return [];
+  const { syntax } = recording;
   const parts = observations
-    .flatMap((observation) => [...partsOf({ observation, path: '', value: observation.value, depth: 0 })])
+    .flatMap((observation) => [...partsOf(syntax, { ...observation, name: observation.code, depth: 0 })])
     .map((part) => ({ ...part, text: recording.codeOf(part.value) }));
   const scripts = [...claimsOf(recording, recording.assertion)].flatMap(({ actual, matcher, args, key }) => {
     const text = recording.codeOf(actual);
-    const list = recording.argumentsOf(args);
-    if (text === undefined || list === undefined) return [];
+    if (text === undefined) return [];
     // A small value such as `false` is everywhere. A part must have the right name, unless it is an item of a list.
-    const isNamed = ({ observation, path }: Part): boolean =>
-      key === undefined || /^\d+$/.test(key) || lettersOf(observation.code + path).endsWith(lettersOf(key));
+    const isNamed = ({ name }: Part): boolean =>
+      key === undefined || /^\d+$/.test(key) || lettersOf(name).endsWith(lettersOf(key));
     const equal = parts.filter((part) => part.text === text);
     // A suite may describe a missing result in words, such as 'no response'.
-    const isMissing = ({ path, value }: Part): boolean =>
-      typeof actual === 'string' && path === '' && value === undefined;
+    const isMissing = ({ depth, value }: Part): boolean =>
+      typeof actual === 'string' && depth === 0 && value === undefined;
     return [
       ...equal.filter(isNamed),
-      ...equal.filter((part) => part.path === '' && !isNamed(part)),
+      ...equal.filter((part) => part.depth === 0 && !isNamed(part)),
       ...parts.filter(isMissing),
     ]
       .slice(0, maxCandidates.perClaim)
-      .map(({ observation: { code, script }, path }) => {
-        const subject = path !== '' && code.startsWith('await ') ? `(${code})${path}` : code + path;
-        return script(`${imported('expect', 'vitest')}(${subject}).${matcher}(${list});`);
+      .map(({ code, script }) => {
+        const ending = syntax.assertion(recording, code, { actual, matcher, args });
+        return ending && script(ending);
       });
   });
   return [...new Set(scripts)].filter((script) => script !== undefined).slice(0, maxCandidates.total);

@@ -2,9 +2,10 @@ import { literal } from '../../../kit/literal.ts';
 import { traceOf } from '../../../kit/sim/replay-trace.ts';
 import { testCase } from '../../../kit/test-case.ts';
 import { assertionScripts, type Observation } from './assertions.ts';
+import { currentRecording } from './current-recording.ts';
 import { httpObservations } from './http.ts';
-import { currentRecording, maxSteps, type Recording } from './recording.ts';
-import { expressionOf, fileOf, imported, scriptOf, settling } from './script.ts';
+import { imported, maxSteps, settling, type Recording } from './recording.ts';
+import { fileOf, scriptOf } from './script.ts';
 import { hasInjectedFault } from './workspace-fakes.ts';
 import { worldScript } from './world-script.ts';
 
@@ -16,12 +17,12 @@ const recentSteps = 40;
 
 /** For a test that calls the code under test directly. */
 function callScripts(recording: Recording): Scripts {
-  const { steps, callbacks, assertion } = recording;
+  const { steps, callbacks, assertion, syntax } = recording;
   const last = steps.findLast(({ code }) => code !== settling);
   if (!last || steps.length >= maxSteps || hasInjectedFault(recording)) return [];
   const results = steps.map((step, index): Observation[] => {
     if (step.code === undefined || index < steps.length - recentSteps) return [];
-    const code = expressionOf(step);
+    const code = syntax.expression(step);
     const script = (ending: string): string | undefined => scriptOf(recording, index, ending);
     if (step.response) return httpObservations(step.response, code, script);
     return step.outcome && 'value' in step.outcome ? [{ code, value: step.outcome.value, script }] : [];
@@ -29,25 +30,19 @@ function callScripts(recording: Recording): Scripts {
   const calls = callbacks
     .filter(({ readTime }) => !readTime)
     .map(({ ref, calls }): Observation => ({
-      code: `${ref}.mock.calls`,
+      code: syntax.callsOf(ref),
       value: calls.map(({ args }) => args),
       script: (ending) => scriptOf(recording, steps.length, ending),
     }));
   const endingWith = (ending: string): string | undefined =>
     last.code === undefined ? undefined : scriptOf(recording, steps.indexOf(last), ending);
-  const plain = endingWith(`${expressionOf(last)};`);
-  const args = (assertion && recording.argumentsOf(assertion.args)) ?? '';
-  // Either the last step was the function given to `toThrow`, or the suite caught its error and found none.
-  const isAboutFunction = typeof assertion?.actual === 'function';
-  const throwing = isAboutFunction
-    ? `${assertion.matcher}(${args})`
-    : `toThrow(${/\b[A-Z]\w+Error\b/.exec(args)?.[0] ?? ''})`;
-  const throws = `${imported('expect', 'vitest')}(() => ${last.code ?? ''}).${throwing};`;
+  const plain = endingWith(syntax.statement(syntax.expression(last)));
+  const throws = assertion && syntax.throws(recording, last, assertion);
   return [
     // Without a failed assertion, the steps alone may fail, as with an unhandled rejection.
     ...(!assertion || (last.outcome && 'error' in last.outcome) ? [plain] : []),
     ...assertionScripts(recording, [...results.reverse().flat(), ...calls]),
-    ...(isAboutFunction || args.includes('Error') ? [endingWith(throws)] : []),
+    throws && endingWith(throws),
   ];
 }
 
@@ -70,22 +65,21 @@ function scriptsOf(recording: Recording): Scripts {
 /** Sample tests that may reproduce the failure of the test that has just run with recording, the most likely first. */
 export function draftTests(id: string, title: string): string[] {
   const recording = currentRecording();
+  const { syntax } = recording;
   const name = literal(title) ?? '';
-  const test = (body: string): string =>
-    `it(${name}, ${body.includes('await ') ? 'async ' : ''}() => {\n${body.replaceAll(/^/gm, '  ')}\n});`;
   const note = (body: string): string[] => [
-    `The steps of a hidden test that failed.${body.includes('// →') ? ' An arrow shows what your code returned.' : ''}`,
-    ...(body.includes(imported('expect', 'vitest'))
+    `The steps of a hidden test that failed.${body.includes(syntax.comment('→')) ? ' An arrow shows what your code returned.' : ''}`,
+    ...(syntax.hasAssertion(body)
       ? []
       : ['They cause an error in your code, so the test needs no assertion.']),
   ];
   const files = scriptsOf(recording)
     .filter((body) => body !== undefined)
-    .map((body) => fileOf(recording, note(body), test(body)));
+    .map((body) => fileOf(recording, note(body), syntax.test(title, body)));
   const schedule = testCase.current.simulation?.run().schedule;
   const scheduleCode =
     schedule && literal(schedule, { width: 150, maxValues: 10_000 })?.replaceAll('\n', '\n  ');
-  const simulation = `it(\n  ${name},\n  ${imported('hiddenSimulation', 'lockstep/kit')}(${literal(id) ?? ''}, ${scheduleCode ?? ''}),\n);`;
+  const simulation = `${imported('it', 'vitest')}(\n  ${name},\n  ${imported('hiddenSimulation', 'lockstep/kit')}(${literal(id) ?? ''}, ${scheduleCode ?? ''}),\n);`;
   return [...files, ...(scheduleCode === undefined ? [] : [fileOf(recording, simulationNote, simulation)])];
 }
 

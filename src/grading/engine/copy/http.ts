@@ -1,5 +1,6 @@
 import type { Observation } from './assertions.ts';
-import { currentRecording, type RecordedResponse } from './recording.ts';
+import { currentRecording } from './current-recording.ts';
+import type { RecordedResponse } from './recording.ts';
 
 /** Tests also check that these headers are present, so their absence is recorded too. */
 const usualHeaders = ['location', 'cache-control', 'retry-after', 'allow'];

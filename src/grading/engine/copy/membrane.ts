@@ -1,16 +1,15 @@
 import { accessor, isPlainObject } from '../../../kit/literal.ts';
 import { testCase } from '../../../kit/test-case.ts';
+import { currentRecording, recorded } from './current-recording.ts';
 import { recordResponse } from './http.ts';
 import {
-  currentRecording,
   deferredsOf,
   importRefs,
   isGlobalFunction,
   maxSteps,
-  placeholder,
   snapshotOf,
 } from './recording.ts';
-import type { Callback, RecordedCluster, Step } from './recording.ts';
+import type { Callback, RecordedCluster, Step, Use } from './recording.ts';
 import { fakeFor } from './workspace-fakes.ts';
 
 /**
@@ -130,11 +129,11 @@ function recordPromise(callback: Callback, call: Callback['calls'][number], prom
     call.result = deferredsOf(callback);
     recording.refs.set(deferred, `${call.result}[${String(callback.deferreds++)}]`);
   } else {
-    const settle = (method: string) => (value: unknown) => {
+    const settle = (state: 'resolve' | 'reject') => (value: unknown) => {
       const code = recording.codeOf(value);
-      call.result = code && `Promise.${method}(${code})`;
+      call.result = code && recording.syntax.promise(state, code);
     };
-    call.result = 'new Promise(() => {})';
+    call.result = recording.syntax.promise('pending');
     promise.then(settle('resolve'), settle('reject'));
   }
 }
@@ -176,16 +175,16 @@ function finish(step: Step, value: unknown): unknown {
   return toSuite(value);
 }
 
-/** One use of a proxy: `code` writes it, given the code for the proxy and for the arguments. */
+/** One use of a proxy. */
 interface Operation {
   target: object;
   name: string;
   args?: unknown[];
-  code: (target: string, args: string) => string;
+  kind: Use['kind'];
   run: (args: unknown[]) => unknown;
 }
 
-function perform({ target, name, args: given, code, run }: Operation): unknown {
+function perform({ target, name, args: given, kind, run }: Operation): unknown {
   const recording = currentRecording();
   const args = given?.map((arg) => toCode(arg)) ?? [];
   if (given && recording.refs.has(target)) runningCallback?.nestedCalls.add(name);
@@ -195,8 +194,7 @@ function perform({ target, name, args: given, code, run }: Operation): unknown {
   const env = args.find(isEnv);
   if (env) recording.refs.set(env, 'env');
   const subject = node ? `world.node(${recording.codeOf(node.id) ?? ''})` : recording.refOf(target);
-  const list = recording.argumentsOf(args);
-  const text = subject === undefined || list === undefined ? undefined : code(subject, list);
+  const text = subject && recording.syntax.use(recording, subject, { kind, name, args });
   if (env)
     return toSuite(
       addNode(
@@ -255,7 +253,7 @@ function methodOf(owner: object, key: string, body: Fn): Fn {
       target: owner,
       name: key,
       args,
-      code: (target, list) => `${target}${accessor(key)}(${list})`,
+      kind: 'method',
       run: (values) => Reflect.apply(body, owner, values),
     });
   methods.set(method, { owner, key, body });
@@ -279,7 +277,7 @@ function read(target: object, key: string | symbol, cache: Map<string, Fn>): unk
     return perform({
       target,
       name: key,
-      code: (code) => code + accessor(key),
+      kind: 'read',
       run: () => Reflect.get(target, key),
     });
   const cached = cache.get(key);
@@ -295,7 +293,7 @@ function write(target: object, key: string | symbol, value: unknown): boolean {
     target,
     name: key,
     args: [value],
-    code: (code, assigned) => `${code}${accessor(key)} = ${assigned}`,
+    kind: 'assign',
     run: ([assigned]) => {
       isSet = Reflect.set(target, key, assigned);
     },
@@ -316,7 +314,7 @@ function proxyOf(target: object): object {
         target,
         name,
         args,
-        code: (code, list) => `${code}(${list})`,
+        kind: 'call',
         run: (values) => Reflect.apply(body as Fn, self, values),
       }),
     construct: (body, args: unknown[], subclass) =>
@@ -325,7 +323,7 @@ function proxyOf(target: object): object {
             target,
             name,
             args,
-            code: (code, list) => `new ${code}(${list})`,
+            kind: 'new',
             run: (values): unknown => Reflect.construct(body as Fn, values),
           })
         : Reflect.construct(body as Fn, args, subclass)) as object,
@@ -340,7 +338,7 @@ export const recordModule = (path: string, exports: object, isRecorded: (name: s
     get(_, name) {
       const value: unknown = Reflect.get(exports, name);
       if (typeof name === 'symbol' || !isObject(value) || !isRecorded(name) || !isLive(value)) return value;
-      importRefs.set(value, placeholder(`import ${name} ${path}`));
+      importRefs.set(value, recorded.syntax.exported(name, path));
       return proxyOf(value);
     },
   });

@@ -1,14 +1,10 @@
 import type * as Vitest from 'vitest';
 import type { ModuleEnvironment } from '../modules.ts';
 import { recordExpect } from './assertions.ts';
+import { recorded } from './current-recording.ts';
 import { recordingRequest } from './http.ts';
 import { recordModule } from './membrane.ts';
-import { recorded } from './workspace-fakes.ts';
-
-/** The parts of the kit that the code under test interacts with. A copied test must repeat their calls too. */
-const devices = new Set(
-  'deferred outcome settle sharedStore staleTears tears virtualClock virtualDisk virtualTime'.split(' '),
-);
+import { vitestSyntax } from './vitest-syntax.ts';
 
 const recordedGlobals = 'lockstep/recorded-globals';
 
@@ -17,16 +13,18 @@ export const withRecordedGlobals = (suite: string): string =>
   `const { Request } = require('${recordedGlobals}'); { ${suite}\n}`;
 
 /** An environment in which a suite's calls and assertions are recorded. */
-export function recordingEnvironment(environment: ModuleEnvironment): ModuleEnvironment {
+export function recordingEnvironment(environment: ModuleEnvironment, syntax = vitestSyntax): ModuleEnvironment {
   const vitest = environment.forSuite['vitest'] as typeof Vitest;
   const kit = environment.forSuite['lockstep/kit'] ?? {};
   recorded.environment = environment;
+  recorded.syntax = syntax;
   return {
     ...environment,
     forSuite: {
+      ...environment.forSuite,
       [recordedGlobals]: { Request: recordingRequest() },
       vitest: { ...vitest, expect: recordExpect(vitest.expect) },
-      'lockstep/kit': recordModule('lockstep/kit', kit, (name) => devices.has(name)),
+      'lockstep/kit': recordModule('lockstep/kit', kit, (name) => syntax.devices.has(name)),
     },
     wrapImports: (specifier, { bindings, namespace }) => {
       const record = (exports: object) =>

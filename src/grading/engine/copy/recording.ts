@@ -1,5 +1,4 @@
-import { literal } from '../../../kit/literal.ts';
-import { testCase, type ActiveRun, type TestCase } from '../../../kit/test-case.ts';
+import type { ActiveRun } from '../../../kit/test-case.ts';
 
 /**
  * Recorded code refers to imports, steps and callbacks by placeholders, which get their names when a script is
@@ -7,6 +6,18 @@ import { testCase, type ActiveRun, type TestCase } from '../../../kit/test-case.
  */
 export const placeholder = (id: string): string => `\u0001${id}\u0002`;
 export const placeholders = /\u0001([^\u0002]*)\u0002/g;
+
+/** A longer script is no help in finding a bug. */
+export const maxScriptSteps = 300;
+
+/** The placeholder for an import. */
+export const imported = (name: string, path: string): string => placeholder(`import ${name} ${path}`);
+
+/** This step shares no object with any other, but every pending promise depends on it. */
+export const settling = `${imported('settle', 'lockstep/kit')}()`;
+
+/** The placeholder for the variable that a clock callback returns. */
+export const timeOf = (ref: string): string => placeholder(`time ${ref.slice(1, -1)}`);
 
 /** A call or property read that the test made on the code under test, or on one of the kit's simulated devices. */
 export interface Step {
@@ -70,6 +81,49 @@ export interface RecordedCluster {
   readonly queries: Map<string, unknown>;
 }
 
+/** One use of an object or function. `name` is that of the member, or of the function itself. */
+export interface Use {
+  readonly kind: 'call' | 'new' | 'method' | 'read' | 'assign';
+  readonly name: string;
+  readonly args: readonly unknown[];
+}
+
+/** How a copied test is written in one language. A result is undefined if the language has no code for it. */
+export interface Syntax {
+  /** The parts of the kit that the code under test interacts with, and whose calls a copy can repeat. */
+  readonly devices: ReadonlySet<string>;
+  /** Names that a variable must not have, separated by spaces. */
+  readonly reserved: string;
+  variable(name: string): string;
+  comment: (text: string) => string;
+  statement(code: string): string;
+  /** The placeholder for one of the exports that a suite imports. */
+  exported(name: string, path: string): string;
+  value(recording: Recording, value: unknown): string | undefined;
+  use(recording: Recording, subject: string, use: Use): string | undefined;
+  /** A promise that is settled with `code`, or never. */
+  promise(state: 'resolve' | 'reject' | 'pending', code?: string): string;
+  /** Defines the stand-in for a callback, in a test that ends with `ending`. */
+  callback(recording: Recording, callback: Callback, ending: string): string | undefined;
+  /** The list of the arguments with which a stand-in has been called. */
+  callsOf(callback: string): string;
+  expression(step: Step): string;
+  step(step: Step, isReferenced: boolean): string;
+  withLoops?(statements: readonly string[]): string[];
+  /** These select a part of the value that `code` yields. A column is one field of each item in a list. */
+  length(code: string): string;
+  sorted(code: string): string;
+  field(code: string, container: object, key: string): string;
+  column(code: string, firstItem: object, key: string): string;
+  assertion(recording: Recording, subject: string, assertion: Assertion): string | undefined;
+  /** Asserts that a step throws what the failed assertion asks for. Undefined if that is not about an error. */
+  throws(recording: Recording, step: Step, assertion: Assertion): string | undefined;
+  hasAssertion(body: string): boolean;
+  test(title: string, body: string): string;
+  /** The first lines of the file, given the names that it imports from each path. */
+  header(imports: ReadonlyMap<string, ReadonlySet<string>>): string[];
+}
+
 /** A test with more steps is too long to read as code, and would be slow to record. */
 export const maxSteps = 1_500;
 
@@ -97,6 +151,11 @@ export class Recording {
   /** For each option, the placeholder for the workspace's fake, if it has one. */
   readonly fakes = new Map<string, string | undefined>();
   assertion: Assertion | undefined;
+  readonly syntax: Syntax;
+
+  constructor(syntax: Syntax) {
+    this.syntax = syntax;
+  }
 
   refOf(value: object): string | undefined {
     return this.refs.get(value) ?? importRefs.get(value);
@@ -115,10 +174,7 @@ export class Recording {
 
   /** A value as code, or undefined if it cannot be written. */
   codeOf(value: unknown): string | undefined {
-    return literal(value, {
-      maxValues: 500,
-      custom: (object) => this.refOf(object) ?? this.#builtIn(object),
-    });
+    return this.syntax.value(this, value);
   }
 
   /** Values as the argument list of a call. */
@@ -147,27 +203,9 @@ export class Recording {
     this.callbacks.push(callback);
     return callback;
   }
-
-  #builtIn(value: object): string | undefined {
-    if (isGlobalFunction(value)) return value.name;
-    if (value instanceof Error && isGlobalFunction(value.constructor))
-      return `new ${value.constructor.name}(${literal(value.message) ?? ''})`;
-    if (!('asymmetricMatch' in value && 'sample' in value)) return undefined;
-    const name = (value as { toString(): string }).toString().replace(/^\w/, (first) => first.toLowerCase());
-    const sample = this.codeOf(value.sample);
-    return sample && `expect.${name}(${name === 'anything' ? '' : sample})`;
-  }
 }
 
 /** Whether a value is a built-in function, such as `RangeError` or `String`. */
 export const isGlobalFunction = (value: unknown): value is { name: string } =>
   typeof value === 'function' && Reflect.get(globalThis, value.name) === value;
 
-const recordings = new WeakMap<TestCase, Recording>();
-
-/** The recording of the current test, or of the current case of a property. */
-export function currentRecording(): Recording {
-  const recording = recordings.get(testCase.current) ?? new Recording();
-  recordings.set(testCase.current, recording);
-  return recording;
-}

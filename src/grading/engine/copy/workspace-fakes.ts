@@ -1,9 +1,6 @@
 import { evaluateModule, type ModuleEnvironment } from '../modules.ts';
-import { currentRecording, type Recording } from './recording.ts';
-import { imported } from './script.ts';
-
-/** The workspace that is being recorded. */
-export const recorded: { environment?: ModuleEnvironment } = {};
+import { currentRecording, recorded } from './current-recording.ts';
+import { imported, type Recording } from './recording.ts';
 
 /** The code that creates the workspace's fake for an option: `memoryStore()` or `new MemoryStore()` for `store`. */
 function fakeCode(environment: ModuleEnvironment, option: string): string | undefined {

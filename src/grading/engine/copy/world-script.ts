@@ -4,8 +4,8 @@ import type { ClientRequest, Schedule } from '../../../kit/sim/schedule.ts';
 import type { Trace } from '../../../kit/sim/trace.ts';
 import type { Observation } from './assertions.ts';
 import { describedMessageChecks } from './described-messages.ts';
-import type { RecordedCluster, Recording } from './recording.ts';
-import { imported, scriptOf } from './script.ts';
+import { imported, type RecordedCluster, type Recording } from './recording.ts';
+import { scriptOf } from './script.ts';
 
 const maxRequests = 300;
 

@@ -13,8 +13,8 @@ interface CopyTestProps {
 
 /** Only an attempt shows whether a failure can be copied, so the button is disabled until a copy has been made. */
 export function CopyTestButton(props: CopyTestProps) {
-  // An attempt would slow down the run that is being timed. A copy is written in TypeScript.
-  return props.workspace.verdicts.grading.value || props.workspace.python ? null : <Attempt {...props} />;
+  // An attempt would slow down the run that is being timed.
+  return props.workspace.verdicts.grading.value ? null : <Attempt {...props} />;
 }
 
 const failedDownload: NoCopy = { kind: 'none', reason: 'a download failed. Submit again to retry' };
