@@ -171,10 +171,10 @@ function createHost<Event>(secret: string): EngineHost<Event> {
       for (const name of unsafeGlobals) Reflect.deleteProperty(globalThis, name);
       Object.defineProperty(globalThis, 'Buffer', { value: bufferShim });
     },
-    startPython(job, sandbox) {
+    startPython(job, sandbox, steps) {
       // Python can reach these bytes. As a `Buffer` they would lead to Node's shared pool, which holds the secret.
       const { buffer, byteOffset, length } = readFileSync(job.python?.pack as string);
-      return startPython(job, new Uint8Array(buffer, byteOffset, length), sandbox);
+      return startPython(job, new Uint8Array(buffer, byteOffset, length), sandbox, steps);
     },
     connectProgram: (job) =>
       connectProgram(job, createProgramChannel(createHeartbeat(secret)), () => exit(1)),

@@ -2,4 +2,4 @@
 import { startPython } from '../python/session.ts';
 import { awaitJob } from './worker-host.ts';
 
-awaitJob({ startPython: (job, sandbox) => startPython(job, job.python?.pack as Uint8Array, sandbox) });
+awaitJob({ startPython: (job, sandbox, steps) => startPython(job, job.python?.pack as Uint8Array, sandbox, steps) });

@@ -6,6 +6,7 @@ import type { Job, PythonJob } from '../core/runtime.ts';
 import type { EngineHost, PythonSession } from '../engine/host.ts';
 import { connectProgram } from '../programs/program-under-test.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
+import type { StepRecorder } from '../steps/language.ts';
 import { Bridge, type Send } from './bridge.ts';
 import { limitCalls } from './call-limit.ts';
 import { createPytestSyntax } from './copy/pytest-syntax.ts';
@@ -16,6 +17,7 @@ import { standInModule } from './members.ts';
 import { createNodeChannel } from './node-channel.ts';
 import { splitPack } from './pack.ts';
 import { pythonPackage } from './request.ts';
+import { traceSteps } from './trace-steps.ts';
 import { createTranslator } from './wording/translator.ts';
 
 const { queueMicrotask, setTimeout } = globalThis;
@@ -27,6 +29,7 @@ export async function startPython(
   job: Job,
   packed: Uint8Array,
   { compile, emit }: EngineHost,
+  steps?: StepRecorder,
 ): Promise<PythonSession> {
   const { files, declared, callMs } = job.python as PythonJob;
   const pack = splitPack(packed);
@@ -42,10 +45,13 @@ export async function startPython(
   const host = {
     answer: (handle: number, owner: number, request?: string) => bridge.answer(handle, owner, request),
     value: (handle: number) => bridge.valueOf(handle),
-    write: channel.print,
+    // The channel would hold a node's lines back until its turn is over.
+    write: steps ? (line: string) => steps.print(line) : channel.print,
   };
   const bridge: Bridge = new Bridge(entering(calls, session.connect(host)));
   bridge.control('configure', Object.entries(files), JSON.stringify(declared ?? {}), loopFunctions(calls));
+  let isInTest = false;
+  if (steps) traceSteps(pyodide, steps, () => isInTest);
   collectionHook.collect = () => bridge.control('collect_garbage');
   // The bridge adds the same time to a call at every size, which would hide a scan below the usual limit.
   Object.assign(growthLimit, { ratio: 6, clear: 24 });
@@ -86,10 +92,12 @@ export async function startPython(
     startTest(id) {
       entropy.seed(id);
       tryControl('start_test');
+      isInTest = true;
     },
     hasCrashed: () => tryControl('end_line') !== undefined,
     amend,
     finishTest() {
+      isInTest = false; // The check for determinism repeats the nodes' turns.
       const crash = tryControl('end_line');
       if (crash) return [{ kind: 'crash', message: crash.message, rootCause: true }];
       const failures = program?.finishTest() ?? [];

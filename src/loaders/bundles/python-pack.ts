@@ -26,7 +26,8 @@ const pyodideDir = (): string => dirname(createRequire(join(root, 'package.json'
 
 /** Importing one of these would otherwise compile its source in every run. */
 const preloaded =
-  `lockstep_bridge.long_calls lockstep_bridge.session lockstep.testing bisect collections.abc copy dataclasses enum fractions functools
+  `lockstep_bridge.long_calls lockstep_bridge.session lockstep_bridge.steps.tracer lockstep.testing
+  bisect collections.abc copy dataclasses enum fractions functools
   hashlib heapq itertools math operator pkgutil random statistics string typing encodings.utf_8_sig`.split(
     /\s+/,
   );

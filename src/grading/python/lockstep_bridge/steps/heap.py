@@ -1,0 +1,89 @@
+"""Collects the objects that a step refers to."""
+
+import sys
+import weakref
+from collections import deque
+from itertools import count, islice
+
+from .readers import Contents, limits, read, text_of
+
+Value = str | dict[str, int]
+
+
+class Identities:
+    """Numbers objects. `id` alone will not do, because a new object often gets the ID of a freed one."""
+
+    def __init__(self) -> None:
+        self._unused = count(1)
+        self._numbers: dict[int, int] = {}
+        self._watched: dict[int, object] = {}
+        self._held: dict[int, object] = {}
+        """The objects that cannot have a weak reference, such as lists."""
+
+    def number_of(self, value: object) -> int:
+        key = id(value)
+        if key not in self._numbers:
+            self._numbers[key] = next(self._unused)
+            try:
+                self._watched[key] = weakref.ref(value, lambda _: self._forget(key))
+            except TypeError:
+                self._held[key] = value
+        return self._numbers[key]
+
+    def release_unused(self) -> None:
+        """Frees what only this table holds, so that recording does not lengthen the life of an object."""
+        held = self._held
+        # One reference is the table's, and one is the argument.
+        while unused := [key for key in held if sys.getrefcount(held[key]) <= 2]:
+            for key in unused:
+                self._forget(key)
+
+    def _forget(self, key: int) -> None:
+        del self._numbers[key]
+        self._watched.pop(key, None)
+        self._held.pop(key, None)
+
+
+identities = Identities()
+
+
+class Heap:
+    """The objects of one snapshot. If there are too many, those nearest to the variables are kept."""
+
+    def __init__(self) -> None:
+        self._references: dict[int, Value] = {}
+        self._unread: deque[tuple[int, Contents]] = deque()
+
+    def value(self, value: object) -> Value:
+        if reference := self._references.get(id(value)):
+            return reference
+        contents = read(value)
+        if isinstance(contents, str):
+            return contents
+        if len(self._references) >= limits["objects"]:
+            return text_of(value, 0)
+        number = identities.number_of(value)
+        reference = self._references[id(value)] = {"ref": number}
+        self._unread.append((number, contents))
+        return reference
+
+    def objects(self) -> dict[int, object]:
+        """Everything that the values so far lead to, by its number."""
+        states = {}
+        while self._unread:
+            number, contents = self._unread.popleft()
+            states[number] = self._state(contents)
+        return states
+
+    def _state(self, contents: Contents) -> object:
+        kind, name, fields, items, size = contents
+        most = limits["entries"]
+        entries: list[tuple[Value, Value]] = []
+        for key, item in islice(fields.items(), most):
+            entries.append((key, self.value(item)))
+        for key, item in islice(items, most - len(entries)):
+            entries.append((self.value(key) if kind == "map" else key, self.value(item)))
+        state: dict[str, object] = {"kind": kind, "name": name, "entries": entries}
+        if omitted := len(fields) + size - len(entries):
+            state["omitted"] = omitted
+        return state

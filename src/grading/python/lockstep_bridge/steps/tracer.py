@@ -1,0 +1,203 @@
+"""Follows the learner's code with `sys.monitoring`, and reports its calls and steps to the recorder."""
+
+import inspect
+import json
+import re
+import sys
+from functools import cache
+from itertools import count
+from types import CodeType, FrameType
+from typing import Any
+
+from ..names import WORKSPACE, is_own
+from ..values import dump
+from .frames import Invocation, Stack, call_name, call_text, file_of, is_constructor, line_of, snapshot
+from .heap import identities
+from .readers import limits, text_of
+
+_monitoring = sys.monitoring  # type: ignore[attr-defined]
+_TEST_FILE = re.compile(r"/(?:test_[^/]*|[^/]*_test|conftest)\.py$")
+_NODE_LIBRARY = f"{WORKSPACE}lockstep/"
+# The callbacks run on top of the learner's frames, and need this many of their own.
+_RESERVED_FRAMES = 60
+
+_begin_call: Any = None
+_ids = count(1)
+_stack: Stack = []
+_suspended: dict[int, Invocation] = {}
+"""By the ID of the frame. The frame itself would keep its variables alive."""
+
+
+class _Call:
+    """A call of `../../trace-steps.ts`. Each read of its members is slow, so they are read once."""
+
+    def __init__(self, traced: Any) -> None:
+        self.traced = traced
+        self.is_recorded = traced.isRecorded
+        self.step = traced.step if traced.needsSteps else None
+
+
+def start(begin_call: Any, snapshot_limits: str) -> None:
+    global _begin_call
+    _begin_call = begin_call
+    limits.update(json.loads(snapshot_limits))
+    sys.setrecursionlimit(sys.getrecursionlimit() + _RESERVED_FRAMES)
+    events = _monitoring.events
+    callbacks = {
+        events.PY_START: _on_start,
+        events.PY_RESUME: _on_resume,
+        events.PY_THROW: _on_throw,
+        events.LINE: _on_line,
+        events.JUMP: _on_jump,
+        events.PY_YIELD: _on_yield,
+        events.PY_RETURN: _on_return,
+        events.PY_UNWIND: _on_unwind,
+    }
+    _monitoring.use_tool_id(_monitoring.DEBUGGER_ID, "lockstep steps")
+    for event, callback in callbacks.items():
+        _monitoring.register_callback(_monitoring.DEBUGGER_ID, event, callback)
+    _monitoring.set_events(_monitoring.DEBUGGER_ID, sum(callbacks))
+
+
+def _is_traced(code: CodeType) -> bool:
+    """Whether it is a function that the learner has written, outside the tests."""
+    is_function = code.co_flags & inspect.CO_OPTIMIZED and code.co_name != "__annotate__"
+    return bool(is_function) and is_own(code) and not _is_test_file(code.co_filename)
+
+
+@cache
+def _is_test_file(path: str) -> bool:
+    return _TEST_FILE.search(path) is not None
+
+
+def _is_incidental(frame: FrameType) -> bool:
+    """Whether the call is not the test's: Lockstep is converting a value, or reading a node's state."""
+    name = frame.f_code.co_name
+    caller = frame.f_back
+    if caller and name == "__post_init__":
+        caller = caller.f_back
+    path = caller.f_code.co_filename if caller else ""
+    if path.startswith(_NODE_LIBRARY):
+        return name == "observe" or not path.endswith("/server.py")
+    return name in ("__repr__", "__str__", "__del__")
+
+
+def _on_start(code: CodeType, _offset: int) -> object:
+    if not _is_traced(code):
+        return _monitoring.DISABLE
+    frame = sys._getframe(1)
+    if len(_stack) > _RESERVED_FRAMES:
+        _check_depth()
+    call = _stack[-1][1].call if _stack else _begin(frame)
+    _stack.append((frame, Invocation(next(_ids), call, not _stack)))
+    return None
+
+
+def _check_depth() -> None:
+    """Ends an endless recursion in the learner's code, before Python would end it in a callback."""
+    try:
+        sys._getframe(sys.getrecursionlimit() - _RESERVED_FRAMES)
+    except ValueError:
+        return
+    raise RecursionError("maximum recursion depth exceeded")
+
+
+def _begin(frame: FrameType) -> _Call | None:
+    traced = None if _is_incidental(frame) else _begin_call(call_name(frame))
+    if traced is None:
+        return None
+    call = _Call(traced)
+    if call.is_recorded:
+        traced.describe(call_text(frame))
+    return call
+
+
+def _on_resume(code: CodeType, _offset: int) -> object:
+    if not _is_traced(code):
+        return _monitoring.DISABLE
+    _resume(sys._getframe(1))
+    return None
+
+
+def _on_throw(code: CodeType, _offset: int, error: BaseException) -> None:
+    if _is_traced(code):
+        _resume(sys._getframe(1))
+        if type(error) is GeneratorExit:
+            _stack[-1][1].call = None  # The collector closes a generator at a time of its own.
+
+
+def _resume(frame: FrameType) -> None:
+    invocation = _suspended.pop(id(frame), None) or Invocation(next(_ids), None, False)
+    if _stack and not invocation.is_first:
+        invocation.call = _stack[-1][1].call  # A stored generator works for whoever resumes it.
+    _stack.append((frame, invocation))
+
+
+def _is_running(code: CodeType) -> bool:
+    return bool(_stack) and _stack[-1][0].f_code is code
+
+
+def _on_line(code: CodeType, _line: int) -> object:
+    if not _is_running(code):
+        return _monitoring.DISABLE
+    _step("line")
+    return None
+
+
+def _on_jump(code: CodeType, source: int, target: int) -> object:
+    """A loop that stays on one line causes no further line events."""
+    if target > source or not _is_running(code) or _line_at(code, source) != _line_at(code, target):
+        return _monitoring.DISABLE
+    _step("line")
+    return None
+
+
+@cache
+def _line_at(code: CodeType, offset: int) -> int | None:
+    return next(line for _, end, line in code.co_lines() if offset < end)
+
+
+def _on_yield(code: CodeType, _offset: int, _value: object) -> object:
+    if not _is_running(code):
+        return _monitoring.DISABLE
+    frame, invocation = _stack.pop()
+    _suspended[id(frame)] = invocation
+    return None
+
+
+def _on_return(code: CodeType, _offset: int, result: object) -> object:
+    if not _is_running(code):
+        return _monitoring.DISABLE
+    _leave("return", result)
+    return None
+
+
+def _on_unwind(_code: CodeType, _offset: int, error: BaseException) -> None:
+    if _stack and _stack[-1][0] is sys._getframe(1):
+        _leave("throw", error)
+
+
+def _leave(kind: str, result: object) -> None:
+    try:
+        _step(kind, result)
+    finally:
+        frame, invocation = _stack.pop()
+    call = invocation.call
+    if call and invocation.is_first:
+        call.traced.end(kind, _outcome(kind, frame.f_code, result) if call.is_recorded else None)
+
+
+def _outcome(kind: str, code: CodeType, result: object) -> str | None:
+    if kind == "return" and code.co_flags & (inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR):
+        return "<generator>"
+    return None if kind == "return" and is_constructor(code) else text_of(result)
+
+
+def _step(kind: str, result: object = None) -> None:
+    frame, invocation = _stack[-1]
+    call = invocation.call
+    if not call or not call.step:
+        return
+    if call.step(kind, file_of(frame), line_of(frame), invocation.is_first and kind != "line"):
+        identities.release_unused()
+        call.traced.record(dump(snapshot(kind, _stack, result)))

@@ -1,0 +1,29 @@
+/** Connects the tracer in `lockstep_bridge/steps/` to the recorder of a test's steps. */
+import type { PyodideInterface } from 'pyodide';
+import { snapshotLimits, type Snapshot, type StepRecorder, type TracedCall } from '../steps/language.ts';
+
+/** A snapshot crosses as JSON. */
+type PythonCall = Omit<TracedCall, 'record'> & { record(snapshot: string): void };
+
+interface PythonSide {
+  start(beginCall: (name: string) => PythonCall | undefined, limits: string): void;
+}
+
+const forPython = (call: TracedCall): PythonCall => ({
+  isRecorded: call.isRecorded,
+  needsSteps: call.needsSteps,
+  describe: (text) => call.describe(text),
+  step: (...position) => call.step(...position),
+  record: (snapshot) => call.record(JSON.parse(snapshot) as Snapshot),
+  end: (kind, outcome) => call.end(kind, outcome),
+});
+
+/** Turns tracing on for the life of the interpreter. Calls count only while `isInTest` returns true. */
+export function traceSteps(pyodide: PyodideInterface, recorder: StepRecorder, isInTest: () => boolean): void {
+  const beginCall = (name: string): PythonCall | undefined => {
+    const call = isInTest() ? recorder.beginCall(name) : undefined;
+    return call && forPython(call);
+  };
+  const tracer = pyodide.pyimport('lockstep_bridge.steps.tracer') as PythonSide;
+  tracer.start(beginCall, JSON.stringify(snapshotLimits));
+}
