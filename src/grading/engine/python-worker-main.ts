@@ -2,4 +2,6 @@
 import { startPython } from '../python/session.ts';
 import { awaitJob } from './worker-host.ts';
 
-awaitJob({ startPython: (job, sandbox, steps) => startPython(job, job.python?.pack as Uint8Array, sandbox, steps) });
+awaitJob({
+  startPython: (job, sandbox, steps) => startPython(job, job.python?.pack as Uint8Array, sandbox, steps),
+});

@@ -4,11 +4,11 @@ import { once } from '../../domain/once.ts';
 import type { Report } from '../../domain/report.ts';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
 import { writePythonPack } from '../../loaders/bundles/python-pack.ts';
-import { compileModule } from '../compile/compile.ts';
 import { grade } from '../core/grade.ts';
 import type { PythonJob, StageSuite } from '../core/runtime.ts';
 import { createNodeRuntime } from '../runtimes/node/runtime.ts';
 import { ownSuites } from '../verdict/submission.ts';
+import { limits, suiteOf } from './python-fixture.ts';
 import { pythonRequest } from './request.ts';
 
 const files: Files = {
@@ -43,16 +43,8 @@ def draw(): print(random.random(), random.Random().random(), uuid.uuid4(), secre
   'seeded.py': 'import random\nrandom.seed(42)\ndef draw(): return random.random()\n',
 };
 
-function suite(module: string, tests: Record<string, string>): StageSuite {
-  const path = `${module}.test.ts`;
-  const lines = Object.entries(tests).map(([title, body]) => `it('${title}', async () => { ${body} });`);
-  const source = `import { expect, it } from 'vitest'; import * as py from './${module}'; ${lines.join('\n')}`;
-  return { id: module, path, code: compileModule(source, path) };
-}
-
 async function run(stages: StageSuite[], callMs: number, only?: string): Promise<Report> {
   const kata = { slug: 'session', python: { replaces: ['loops.ts', 'stuck.ts', 'chance.ts', 'seeded.ts'] } };
-  const limits = { testMs: 4_000, suiteMs: 30_000, memoryMb: 256 };
   const request = pythonRequest(kata, {}, { files, stages, limits, only, stopAtFailure: false });
   const runtime = createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() });
   return grade({ ...request, python: { ...(request.python as PythonJob), callMs } }, runtime);
@@ -73,8 +65,8 @@ const correct = 'for (let i = 0; i < 80; i++) py.brief(); expect(await py.echo(a
 
 const looping = once(async () => {
   const stages = [
-    suite('loops', { ...loops, correct }),
-    suite('stuck', { any: 'py.f()' }),
+    suiteOf('loops', { ...loops, correct }),
+    suiteOf('stuck', { any: 'py.f()' }),
     ...ownSuites(files),
   ];
   return (await run(stages, 2_000)).stages;
@@ -107,8 +99,8 @@ it('runs past a breakpoint, and points to stepping once in each test', async () 
 });
 
 it('gives each test its own random numbers, the same in every run, and respects a learner’s seed', async () => {
-  const chance = suite('chance', { first: 'py.draw()', second: 'py.draw(); py.draw()' });
-  const seeded = suite('seeded', { draws: 'expect(py.draw()).toBe(0.6394267984578837)' });
+  const chance = suiteOf('chance', { first: 'py.draw()', second: 'py.draw(); py.draw()' });
+  const seeded = suiteOf('seeded', { draws: 'expect(py.draw()).toBe(0.6394267984578837)' });
   const drawn = ({ stages }: Report): string[] =>
     stages
       .flatMap(({ tests }) => tests.flatMap((test) => test.console))

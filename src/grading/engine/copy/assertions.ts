@@ -95,10 +95,17 @@ function* partsOf(syntax: Syntax, part: Part): Generator<Part> {
   const { script, value, depth } = part;
   if (!isContainer(value) || depth === maxDepth) return;
   const whole = part.code.startsWith('await ') ? `(${part.code})` : part.code;
-  const child = (key: string, code: string, item: unknown): Part => ({ name: `${part.name} ${key}`, code, value: item, script, depth: depth + 1 });
+  const child = (key: string, code: string, item: unknown): Part => ({
+    name: `${part.name} ${key}`,
+    code,
+    value: item,
+    script,
+    depth: depth + 1,
+  });
   if (Array.isArray(value)) {
     yield child('length', syntax.length(whole), value.length);
-    if (value.every((item) => typeof item === 'string')) yield child('sorted', syntax.sorted(whole), value.toSorted());
+    if (value.every((item) => typeof item === 'string'))
+      yield child('sorted', syntax.sorted(whole), value.toSorted());
     const rows = value.every(isContainer) ? value : [];
     const [first = {}] = rows;
     for (const key of Object.keys(first).slice(0, 6)) {

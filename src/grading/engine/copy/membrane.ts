@@ -2,13 +2,7 @@ import { accessor, isPlainObject } from '../../../kit/literal.ts';
 import { testCase } from '../../../kit/test-case.ts';
 import { currentRecording, recorded } from './current-recording.ts';
 import { recordResponse } from './http.ts';
-import {
-  deferredsOf,
-  importRefs,
-  isGlobalFunction,
-  maxSteps,
-  snapshotOf,
-} from './recording.ts';
+import { deferredsOf, importRefs, isGlobalFunction, maxSteps, snapshotOf } from './recording.ts';
 import type { Callback, RecordedCluster, Step, Use } from './recording.ts';
 import { fakeFor } from './workspace-fakes.ts';
 

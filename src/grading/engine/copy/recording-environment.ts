@@ -13,7 +13,10 @@ export const withRecordedGlobals = (suite: string): string =>
   `const { Request } = require('${recordedGlobals}'); { ${suite}\n}`;
 
 /** An environment in which a suite's calls and assertions are recorded. */
-export function recordingEnvironment(environment: ModuleEnvironment, syntax = vitestSyntax): ModuleEnvironment {
+export function recordingEnvironment(
+  environment: ModuleEnvironment,
+  syntax = vitestSyntax,
+): ModuleEnvironment {
   const vitest = environment.forSuite['vitest'] as typeof Vitest;
   const kit = environment.forSuite['lockstep/kit'] ?? {};
   recorded.environment = environment;

@@ -208,4 +208,3 @@ export class Recording {
 /** Whether a value is a built-in function, such as `RangeError` or `String`. */
 export const isGlobalFunction = (value: unknown): value is { name: string } =>
   typeof value === 'function' && Reflect.get(globalThis, value.name) === value;
-

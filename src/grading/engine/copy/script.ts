@@ -61,7 +61,10 @@ export function scriptOf(recording: Recording, count: number, ending: string): s
       times.set(clock, time);
       return [syntax.statement(`${timeOf(clock.ref)} = ${recording.codeOf(time) ?? ''}`)];
     });
-  const statements = steps.flatMap((step) => [...setClocks(step), syntax.step(step, referenced.has(step.ref))]);
+  const statements = steps.flatMap((step) => [
+    ...setClocks(step),
+    syntax.step(step, referenced.has(step.ref)),
+  ]);
   const lines = syntax.withLoops?.(statements) ?? statements;
   if (lines.length > maxScriptSteps) return undefined;
   const notes = callbacks.flatMap(omissionNote).map(syntax.comment);

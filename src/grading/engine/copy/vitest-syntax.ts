@@ -13,16 +13,15 @@ const devices = new Set(
 const reserved =
   'it world env cluster sent sentTo response responses failure delete new in import export default class case';
 
-
-  function builtInCode(recording: Recording, value: object): string | undefined {
-    if (isGlobalFunction(value)) return value.name;
-    if (value instanceof Error && isGlobalFunction(value.constructor))
-      return `new ${value.constructor.name}(${literal(value.message) ?? ''})`;
-    if (!('asymmetricMatch' in value && 'sample' in value)) return undefined;
-    const name = (value as { toString(): string }).toString().replace(/^\w/, (first) => first.toLowerCase());
-    const sample = recording.codeOf(value.sample);
-    return sample && `expect.${name}(${name === 'anything' ? '' : sample})`;
-  }
+function builtInCode(recording: Recording, value: object): string | undefined {
+  if (isGlobalFunction(value)) return value.name;
+  if (value instanceof Error && isGlobalFunction(value.constructor))
+    return `new ${value.constructor.name}(${literal(value.message) ?? ''})`;
+  if (!('asymmetricMatch' in value && 'sample' in value)) return undefined;
+  const name = (value as { toString(): string }).toString().replace(/^\w/, (first) => first.toLowerCase());
+  const sample = recording.codeOf(value.sample);
+  return sample && `expect.${name}(${name === 'anything' ? '' : sample})`;
+}
 
 function useCode(recording: Recording, subject: string, { kind, name, args }: Use): string | undefined {
   const list = recording.argumentsOf(args);
@@ -101,7 +100,6 @@ function withLoops(lines: readonly string[]): string[] {
   return result;
 }
 
-
 /** Either the step was the function given to `toThrow`, or the suite caught its error and found none. */
 function throwsCode(recording: Recording, { code = '' }: Step, assertion: Assertion): string | undefined {
   const args = recording.argumentsOf(assertion.args) ?? '';
@@ -119,9 +117,13 @@ export const vitestSyntax: Syntax = {
   statement: (code) => `${code};`,
   exported: imported,
   value: (recording, value) =>
-    literal(value, { maxValues: 500, custom: (object) => recording.refOf(object) ?? builtInCode(recording, object) }),
+    literal(value, {
+      maxValues: 500,
+      custom: (object) => recording.refOf(object) ?? builtInCode(recording, object),
+    }),
   use: useCode,
-  promise: (state, code = '') => (state === 'pending' ? 'new Promise(() => {})' : `Promise.${state}(${code})`),
+  promise: (state, code = '') =>
+    state === 'pending' ? 'new Promise(() => {})' : `Promise.${state}(${code})`,
   callback: callbackCode,
   callsOf: (callback) => `${callback}.mock.calls`,
   expression: expressionOf,

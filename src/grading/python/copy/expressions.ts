@@ -22,7 +22,11 @@ const isFields = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && isPlainObject(value);
 
 /** Undefined if an item has no code. */
-export function bracketed(open: string, items: readonly (string | undefined)[], close: string): string | undefined {
+export function bracketed(
+  open: string,
+  items: readonly (string | undefined)[],
+  close: string,
+): string | undefined {
   if (items.includes(undefined)) return undefined;
   const line = items.join(', ');
   if (line.length <= maxWidth && !line.includes('\n')) return open + line + close;
@@ -122,10 +126,12 @@ export class Expressions {
     };
     if (Array.isArray(value)) return bracketed('[', Array.from(value, write), ']');
     if (value instanceof Map) return bracketed('{', Array.from(value, pair), '}');
-    if (value instanceof Set) return value.size === 0 ? 'set()' : bracketed('{', Array.from(value, write), '}');
+    if (value instanceof Set)
+      return value.size === 0 ? 'set()' : bracketed('{', Array.from(value, write), '}');
     if (value instanceof Uint8Array)
       return bracketed('bytearray(', [write(value.some(Boolean) ? [...value] : value.length)], ')');
-    if (value instanceof Error) return `${errorClassOf(value.name) ?? 'RuntimeError'}(${quote(value.message)})`;
+    if (value instanceof Error)
+      return `${errorClassOf(value.name) ?? 'RuntimeError'}(${quote(value.message)})`;
     if (isGlobalFunction(value)) return errorClassOf(value.name);
     if (!isFields(value)) return undefined;
     const fields = Object.entries(value);

@@ -56,7 +56,8 @@ function resultLines(recording: Recording, callback: Callback): (string | undefi
   if (new Set(results).size <= 1) return first === 'None' ? [] : [`return ${first}`];
   const byArguments = new Map(calls.map(({ args, result = '' }) => [recording.codeOf(args), result]));
   const isPure = calls.every(({ args, result }) => byArguments.get(recording.codeOf(args)) === result);
-  if (isPure) return [...byArguments].map(([args, result]) => args && `if list(args) == ${args}: return ${result}`);
+  if (isPure)
+    return [...byArguments].map(([args, result]) => args && `if list(args) == ${args}: return ${result}`);
   const turn = `(len(${callsOf(ref)}) - 1) % ${String(calls.length)}`;
   const choices = results.map((result = '') => `lambda: ${result}`);
   return [bracketed('return [', choices, `][${turn}]()`)];
@@ -76,14 +77,19 @@ function callbackCode(recording: Recording, callback: Callback, ending: string):
   return [...lists.map((list) => `${list} = []`), definition].join('\n');
 }
 
-function assertionCode(recording: Recording, code: string, { actual, matcher, args }: Assertion): string | undefined {
+function assertionCode(
+  recording: Recording,
+  code: string,
+  { actual, matcher, args }: Assertion,
+): string | undefined {
   const [expected] = args;
   if (matcher === 'toBeUndefined') return `assert ${code} is None`;
   if (matcher === 'toBeDefined') return `assert ${code} is not None`;
   const value = recording.codeOf(expected);
   if (value === undefined) return undefined;
   // A hidden test accepts a tuple, a deque or a generator in place of a list.
-  const mayBeOtherSequence = Array.isArray(actual) && Array.isArray(expected) && !/^(?:\[|sorted\()|_calls$/.test(code);
+  const mayBeOtherSequence =
+    Array.isArray(actual) && Array.isArray(expected) && !/^(?:\[|sorted\()|_calls$/.test(code);
   const subject = mayBeOtherSequence ? `list(${code})` : code;
   if (matcher === 'toHaveLength') return `assert len(list(${code})) == ${value}`;
   if (matcher === 'toContain') return `assert ${value} in ${code}`;
@@ -134,7 +140,10 @@ export function createPytestSyntax(job: PythonJob): Syntax {
     throws: (_, step, assertion) => throwsCode(step, assertion),
     hasAssertion: (body) => /^(?:assert|with) /m.test(body),
     test(title, body) {
-      const words = prose(title).toLowerCase().match(/[a-z\d]+/g) ?? [];
+      const words =
+        prose(title)
+          .toLowerCase()
+          .match(/[a-z\d]+/g) ?? [];
       const modifier = body.includes('await ') ? 'async ' : '';
       return `${modifier}def test_${words.join('_')}():\n${indented(body)}`;
     },

@@ -92,4 +92,6 @@ def _slots_of(cls: type) -> list[MemberDescriptorType]:
     declared = members.get("__slots__")
     order = list(declared) if type(declared) is tuple or type(declared) is list else []
     slots = [each for each in members.values() if type(each) is MemberDescriptorType]
-    return sorted(slots, key=lambda slot: order.index(slot.__name__) if slot.__name__ in order else len(order))
+    return sorted(
+        slots, key=lambda slot: order.index(slot.__name__) if slot.__name__ in order else len(order)
+    )
