@@ -1,6 +1,7 @@
 import type { Failure, Report } from '../../domain/report.ts';
 import { compileFiles } from '../compile/compile.ts';
 import { withSourceColumn } from '../compile/source-column.ts';
+import { withoutDebuggerStatements } from './debugging.ts';
 import type { ReportEvent, RunEvent } from './events.ts';
 import { emptyReport, reduce } from './reduce.ts';
 import type { GradeRequest, Runtime } from './runtime.ts';
@@ -41,12 +42,19 @@ export async function grade(
     die(compiled.failure);
     return report;
   }
-  const job = { ...options, modules: compiled.modules, decided: [] };
-  const inSource = (failure: Failure): Failure => withSourceColumn(failure, files, job.modules);
+  const modules = options.untimed ? compiled.modules : withoutPauses(compiled.modules);
+  const job = { ...options, modules, decided: [] };
+  const inSource = (failure: Failure): Failure => withSourceColumn(failure, files, compiled.modules);
   const emitForRun = (event: ReportEvent): void =>
     emit({ run, ...('failures' in event ? { ...event, failures: event.failures.map(inSource) } : event) });
   const death = await supervise(job, runtime, emitForRun, () => report, signal);
   if (death) die(death);
   else emit({ run, type: 'finished', durationMs: elapsed() });
   return report;
+}
+
+/** The watchdog would take a pause in a debugger for an infinite loop. */
+function withoutPauses(modules: Record<string, string>): Record<string, string> {
+  const entries = Object.entries(modules);
+  return Object.fromEntries(entries.map(([path, code]) => [path, withoutDebuggerStatements(code)]));
 }

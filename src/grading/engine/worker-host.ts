@@ -45,7 +45,11 @@ export function awaitJob(extras: Pick<EngineHost, 'startPython'> = {}): void {
 }
 
 function begin(job: Job | ServeJob, port: MessagePort, extras: Pick<EngineHost, 'startPython'>): void {
-  if (!('serve' in job)) return void runJob(job, { ...createHost(port), ...extras }).catch(fail);
+  if (!('serve' in job)) {
+    // A debugger remembers breakpoints by address. Those set in an untimed run must not pause a timed one.
+    const host = createHost(port, job.untimed ? 'debug/workspace' : 'workspace');
+    return void runJob(job, { ...host, ...extras }).catch(fail);
+  }
   const onMessage = serveMessages(job, createHost<ServeEvent>(port));
   port.onmessage = ({ data }: MessageEvent<ServeMessage>) => onMessage(data);
 }
@@ -58,13 +62,14 @@ function fail(error: unknown): void {
   reportError(error);
 }
 
-function createHost<Event>(port: MessagePort): EngineHost<Event> {
+/** `folder` precedes the paths of files in stack traces. */
+function createHost<Event>(port: MessagePort, folder = 'workspace'): EngineHost<Event> {
   return {
     emit: (event) => {
       Reflect.apply(post, port, [event]);
     },
     compile: (code, path, params) =>
-      evaluate(`(function(${params.join(',')}){${code}\n})\n//# sourceURL=workspace/${path}`) as never,
+      evaluate(`(function(${params.join(',')}){${code}\n})\n//# sourceURL=${folder}/${path}`) as never,
     settle: reportedRejections,
     // The built-ins were frozen when this Worker started.
     harden: removeUnsafeGlobals,

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
+import { sourceMapComment } from '../../grading/core/debugging.ts';
 import type { Runtime } from '../../grading/core/runtime.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 
@@ -29,16 +30,9 @@ export function createDebugRuntime(engine: string, dir: string, port: number): R
   };
 }
 
-/**
- * Names the compiled code after its file, so that a debugger can set a breakpoint before the code is loaded. The
- * source map makes it show the file instead of the compiled code. The compiler preserves lines, so each maps to itself.
- */
+/** Names the compiled code after its file, so that a debugger can set a breakpoint before the code is loaded. */
 function withSourceFile(code: string, file: string): string {
   // V8 ignores these comments if the value contains a quote.
   const url = pathToFileURL(file).href.replaceAll("'", '%27');
-  const mappings = `AAAA${';AACA'.repeat(code.split('\n').length - 1)}`;
-  const map = Buffer.from(JSON.stringify({ version: 3, sources: [url], names: [], mappings })).toString(
-    'base64',
-  );
-  return `${code}\n//# sourceURL=${url}\n//# sourceMappingURL=data:application/json;base64,${map}`;
+  return `${code}\n//# sourceURL=${url}\n${sourceMapComment(code, url)}`;
 }

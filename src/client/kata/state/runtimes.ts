@@ -6,6 +6,7 @@ import { grade } from '../../../grading/core/grade.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import type { ServerRuntime } from '../../../grading/core/serve-protocol.ts';
 import { confirmingFailures } from '../../../grading/runtimes/confirm.ts';
+import { debuggingFirst } from '../../../grading/runtimes/debug-first.ts';
 import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { mayBoot, type RuntimePreference } from '../../../grading/runtimes/webcontainer/permission.ts';
 import { jsonItem } from '../../../browser/storage/stored-item.ts';
@@ -23,6 +24,8 @@ export interface Runtimes {
   choose(): Runtime;
   /** Grades in the chosen runtime. Under `auto`, the Worker confirms a WebContainer's failures. */
   grade: typeof grade;
+  /** Whether the untimed run for a `debugger` statement is in progress. */
+  isDebugging: ReadonlySignal<boolean>;
   /** Why the verdict did not come from a WebContainer. Shown only once per visit. */
   note: ReadonlySignal<string | undefined>;
   /** The runtime for the learner's server, if it is available now. */
@@ -65,12 +68,15 @@ export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
     preference.value = 'worker';
     note.value = disagreementNote;
   });
+  const gradeTimed: typeof grade = (request, runtime, ...rest) => {
+    const mustConfirm = runtime.name === 'webcontainer' && preference.value === 'auto';
+    return (mustConfirm ? gradeAndConfirm : grade)(request, runtime, ...rest);
+  };
+  const isDebugging = signal(false);
   return {
     note,
-    grade(request, runtime, ...rest) {
-      const mustConfirm = runtime.name === 'webcontainer' && preference.value === 'auto';
-      return (mustConfirm ? gradeAndConfirm : grade)(request, runtime, ...rest);
-    },
+    grade: debuggingFirst(gradeTimed, workerRuntime(), (value) => (isDebugging.value = value)),
+    isDebugging,
     hasContainer,
     preference,
     status,

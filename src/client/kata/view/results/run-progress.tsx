@@ -9,6 +9,17 @@ const minSeconds = 2;
 export function RunProgress({ workspace }: { workspace: Workspace }) {
   const download = workspace.python?.status.value;
   if (download) return <p class="verdict">{download}</p>;
+  if (workspace.runtimes.isDebugging.value) {
+    return (
+      <p class="verdict">
+        Debugging…{' '}
+        <span class="soft">
+          Your <code>debugger</code> statement pauses if the browser’s developer tools are open. This run has
+          no time limit, so press Stop to end an infinite loop. A second run gives the verdict.
+        </span>
+      </p>
+    );
+  }
   const { report, call } = workspace.verdicts.grading.value ?? {};
   const test = report?.stages.flatMap(({ tests }) => tests).find(({ outcome }) => outcome === 'running');
   const step = test ? `the test “${test.path.at(-1)}”` : 'the tests to start';

@@ -1,0 +1,39 @@
+import type { Files } from '../../domain/files.ts';
+import { hasDebuggerStatement, sourceMapComment } from '../core/debugging.ts';
+import { grade } from '../core/grade.ts';
+import type { Runtime } from '../core/runtime.ts';
+
+/**
+ * Returns a `grade` that first gives code with a `debugger` statement a run in `worker` without time limits, in which
+ * the browser's debugger can pause. Nothing of that run is reported: the learner can change any value in it. The
+ * verdict comes from `gradeTimed`. `onDebugging` hears when the first run starts and ends.
+ */
+export function debuggingFirst(
+  gradeTimed: typeof grade,
+  worker: Runtime,
+  onDebugging: (isDebugging: boolean) => void,
+): typeof grade {
+  let runs = 0;
+  return async (request, runtime, onEvent, signal) => {
+    if (!runtime.prepare && hasDebuggerStatement(request.files)) {
+      runs += 1;
+      onDebugging(true);
+      await grade({ ...request, untimed: true }, withSourceMaps(worker, request.files), undefined, signal);
+      runs -= 1;
+      // A run that was replaced may end after the next one has started.
+      onDebugging(runs > 0);
+    }
+    return gradeTimed(request, runtime, onEvent, signal);
+  };
+}
+
+const withSourceMaps = (runtime: Runtime, files: Files): Runtime => ({
+  name: runtime.name,
+  run(job, onEvent, signal) {
+    const modules = Object.entries(job.modules).map(([path, code]): [string, string] => [
+      path,
+      `${code}\n${sourceMapComment(code, `lockstep://workspace/${path}`, files[path])}`,
+    ]);
+    return runtime.run({ ...job, modules: Object.fromEntries(modules) }, onEvent, signal);
+  },
+});
