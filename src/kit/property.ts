@@ -11,7 +11,7 @@ import { runLabel } from './run-label.ts';
 import { StoryLog } from './story-log.ts';
 import { failOnUnhandledRejection } from './promises.ts';
 import { createStory, fullStoryOf, withStory, type Story } from './story.ts';
-import { testCase, type TestCase } from './test-case.ts';
+import { caseChangeHook, testCase, type TestCase } from './test-case.ts';
 import { earlyFailureHook } from './early-failure.ts';
 
 // Frozen because the code under test may import the kit too. The pure annotation lets a bundler drop
@@ -94,6 +94,7 @@ export const property =
         if (last && attemptsLeft-- === 0) throw new PreconditionFailure(true);
         const log = new StoryLog();
         testCase.current = {};
+        caseChangeHook.onChange?.();
         try {
           await run(() => body(value, createStory(log)));
         } catch (thrown) {

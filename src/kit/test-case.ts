@@ -21,6 +21,9 @@ export interface TestCase {
  */
 export const testCase: { current: TestCase } = { current: {} };
 
+/** Tells a test runner that a property has started a case, or that another simulation is about to advance. */
+export const caseChangeHook: { onChange?: () => void } = {};
+
 /** Set if the code under test has a garbage collector of its own, which `retention` must run too. */
 export const collectionHook: { collect?: () => void } = {};
 

@@ -5,8 +5,20 @@ import type { StepsEvent } from '../steps/job.ts';
 /** The interval between `idle` events. */
 export const idleIntervalMs = 100;
 
+/** How every notice about missing output begins. */
+export const overflowPrefix = 'Too much output: ';
+
 /** The last `console` line of a test whose output did not fit into the run's limit. */
-export const truncationNotice = 'Too much output: the rest is truncated.';
+export const truncationNotice = `${overflowPrefix}the rest is truncated.`;
+
+/** Lines of the case that the running test would report if it ended now: see `engine/case-output.ts`. */
+export interface CaseOutputEvent {
+  type: 'case-output';
+  lines: ConsoleLine[];
+  /** Set if `lines` replace those sent so far: the number of the case's lines before them. */
+  omitted?: number;
+  lacksEnd: boolean;
+}
 
 /**
  * The events that an engine emits during a job, in order. JSON-serialisable.
@@ -25,6 +37,7 @@ export type EngineEvent =
   /** The failures so far of a running test. They become its verdict if it never finishes. */
   | { type: 'test-failing'; id: string; failures: Failure[] }
   | { type: 'console'; line: ConsoleLine }
+  | CaseOutputEvent
   | {
       type: 'test-finished';
       id: string;
@@ -33,13 +46,15 @@ export type EngineEvent =
       failures: Failure[];
       value?: string;
       skipReason?: string;
+      /** Replaces the test's output. */
+      console?: ConsoleLine[];
     }
   | { type: 'stage-finished'; stage: string; durationMs: number; failures: Failure[] }
   | StepsEvent
   | { type: 'finished' };
 
 /** The engine events that go into a report, as opposed to lifecycle events. */
-export type ReportEvent = Exclude<EngineEvent, { type: 'ready' | 'idle' | 'finished' }>;
+export type ReportEvent = Exclude<EngineEvent, { type: 'ready' | 'idle' | 'case-output' | 'finished' }>;
 
 /** The one event protocol that the page, the command line and the tests consume. */
 export type RunEvent = { run: string } & (

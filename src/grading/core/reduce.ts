@@ -46,6 +46,7 @@ export function reduce(report: Report, event: RunEvent): Report {
         outcome: event.outcome,
         durationMs: event.durationMs,
         failures: limitTraces(report, event.failures),
+        ...(event.console && { console: event.console }),
         ...(event.value !== undefined && { value: event.value }),
         ...(event.skipReason !== undefined && { skipReason: event.skipReason }),
       }));

@@ -1,6 +1,7 @@
 import { coreState } from '../../domain/kata/core-tests.ts';
 import type { Failure, Report, StageReport, TestRef } from '../../domain/report.ts';
 import type { EngineEvent, ReportEvent } from './events.ts';
+import { FailureOutput } from './failure-output.ts';
 import { crashFailure, notRunPrefix, stoppedFailure, timeoutFailure } from './interruptions.ts';
 import type { Exit, Job, Runtime } from './runtime.ts';
 import { startWatchdog, type Overrun, type RunTiming } from './watchdog.ts';
@@ -45,6 +46,7 @@ const hasFinishedResumedStage = ({ decided }: Job, report: Report): boolean =>
 type AttemptEnd = (Exit | { how: 'overrun'; what: Overrun }) & {
   wasReady: boolean;
   earlyFailures: Failure[];
+  output: FailureOutput;
   /** How long the last test ran or, if there was none, the attempt. */
   afterMs: number;
 };
@@ -64,6 +66,7 @@ async function attempt(
   let overrun: Overrun | undefined;
   let wasReady = false;
   let earlyFailures: Failure[] = [];
+  let output = new FailureOutput();
   let lastStart = performance.now();
   const earlierMs = timing.spentMs.get(runningStage(getReport())?.id ?? '') ?? 0;
   const watchdog = startWatchdog(job, timing, runningStage(getReport())?.id, (what) => {
@@ -75,6 +78,11 @@ async function attempt(
     if (controller.signal.aborted) return;
     watchdog.observe(event);
     if (event.type === 'ready') wasReady = true;
+    else if (event.type === 'case-output') output.receive(event);
+    else if (event.type === 'test-finished') {
+      emit(withOutput(event, output, getReport()));
+      output = new FailureOutput();
+    }
     // The engine has timed only its own part of a stage that it resumed.
     else if (event.type === 'stage-finished') emit({ ...event, durationMs: event.durationMs + earlierMs });
     else if (
@@ -93,7 +101,23 @@ async function attempt(
   watchdog.stop();
   signal.removeEventListener('abort', stop);
   const afterMs = overrun?.afterMs ?? performance.now() - lastStart;
-  return { ...(overrun ? { how: 'overrun', what: overrun } : exit), wasReady, earlyFailures, afterMs };
+  return {
+    ...(overrun ? { how: 'overrun', what: overrun } : exit),
+    wasReady,
+    earlyFailures,
+    output,
+    afterMs,
+  };
+}
+
+type TestFinished = Extract<ReportEvent, { type: 'test-finished' }>;
+
+/** Gives a failed test the output of the case that it reports. */
+function withOutput(event: TestFinished, output: FailureOutput, report: Report): TestFinished {
+  if (event.failures.length === 0) return event;
+  const test = runningStage(report)?.tests.find(({ id }) => id === event.id);
+  const lines = test && output.linesFor(test, event.failures);
+  return lines ? { ...event, console: lines } : event;
 }
 
 /** A later attempt announces its stage again; only the first announcement counts. */
@@ -122,7 +146,16 @@ function recordInterruption(
   const hasEarlyFailure = end.earlyFailures.length > 0;
   const outcome = hasEarlyFailure ? 'failed' : end.how === 'overrun' ? 'timeout' : 'crashed';
   const failures = hasEarlyFailure ? end.earlyFailures : [failure];
-  if (test) emit({ type: 'test-finished', id: test.id, outcome, durationMs: end.afterMs, failures });
+  if (test) {
+    const event: TestFinished = {
+      type: 'test-finished',
+      id: test.id,
+      outcome,
+      durationMs: end.afterMs,
+      failures,
+    };
+    emit(withOutput(event, end.output, report));
+  }
   // The stage's verdict is known, and each of its other tests could take as long.
   const isStuckCall = end.how === 'overrun' && end.what.scope === 'call' && job.stopAtFailure;
   const hasPendingTests = stage?.tests.some((other) => other.outcome === 'pending');

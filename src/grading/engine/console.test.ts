@@ -1,7 +1,10 @@
 import { format } from 'node:util';
 import { expect, it } from 'vitest';
+import { compileModule } from '../compile/compile.ts';
 import { truncationNotice } from '../core/events.ts';
 import { createConsole } from './console.ts';
+import { environmentOf } from './modules-fixture.ts';
+import { evaluateModule } from './modules.ts';
 
 it.each<unknown[]>([
   [10n],
@@ -62,4 +65,15 @@ it('shortens a long line, and says how long it was', () => {
   expect(outputOf((console) => console.log('x'.repeat(9_000)))).toEqual([
     `${'x'.repeat(8_000)}… (9000 characters)`,
   ]);
+});
+
+it.each([
+  ['new (class A { a = 1; #b = new Map([[1, 2]]); })()', 'A { a: 1, #b: Map { 1 => 2 } }'],
+  ['[new (class B extends (class A { #a = 1; }) { #b = this; })()]', '[ B { #b: [Circular], #a: 1 } ]'],
+  ['new (class A { #a = [[[[1]]]]; })()', 'A { #a: [ [ [Array] ] ] }'],
+  ['Object.create((class A { #a = 1; }).prototype)', 'A {}'],
+])('prints the private fields of %s', (expression, printed) => {
+  const code = compileModule(`export const value = ${expression};`, 'a.ts');
+  const { value } = evaluateModule(environmentOf({}), 'a.ts', code) as { value: unknown };
+  expect(outputOf((console) => console.log('%o', value, value))).toEqual([`${printed} ${printed}`]);
 });

@@ -1,9 +1,11 @@
-import { format } from 'vitest/internal/browser';
 import { truncate } from '../../domain/text.ts';
 import type { ConsoleLine } from '../../domain/report.ts';
 import { isTracingNode, traceLog } from '../../kit/sim/node-logs.ts';
+import { stepHooks } from '../../kit/step-hooks.ts';
 import { testCase } from '../../kit/test-case.ts';
 import { truncationNotice } from '../core/events.ts';
+import type { CaseOutput } from './case-output.ts';
+import { formatArguments } from './format-arguments.ts';
 
 /** Output limits for one run, in lines and characters. Output beyond them is dropped. */
 const maxLines = 2_000;
@@ -15,11 +17,13 @@ type Level = ConsoleLine['level'];
 /**
  * A console that formats each line as a terminal would and passes it to `emit`. Output is limited, so that a
  * loop cannot flood the page. A line that a simulated node prints also goes into the simulation's trace.
- * Each `currentTest` that loses output gets a notice.
+ * Each `currentTest` that loses output gets a notice. `caseOutput` also receives the lines, and has its own limits.
+ * While a test's steps are recorded, only the recorder receives them.
  */
 export function createConsole(
   emit: (level: Level, text: string) => void,
   currentTest: () => string | undefined = () => undefined,
+  caseOutput: () => CaseOutput | undefined = () => undefined,
 ): Console {
   const notified = new Set<string | undefined>();
   let lines = 0;
@@ -30,12 +34,22 @@ export function createConsole(
 
   const isFull = (): boolean => lines > maxLines || length > maxLength;
   const isMuted = (): boolean => notified.has(currentTest());
+  const isWanted = (): boolean => {
+    if (stepHooks.listener) return stepHooks.listener.wantsOutput();
+    return !isMuted() || isTracingNode() || caseOutput()?.hasRoom() === true;
+  };
   const print = (level: Level, text: string): void => {
+    const { listener } = stepHooks;
+    if (listener?.wantsOutput()) listener.print(clip(indent + text));
+    if (listener) return;
     traceLog(text);
-    if (isMuted() || testCase.current.isRepeat) return;
+    if (testCase.current.isRepeat) return;
+    const shown = clip(indent + text);
+    caseOutput()?.add({ level, text: shown });
+    if (isMuted()) return;
     lines += 1;
     length += text.length;
-    if (!isFull()) return emit(level, clip(indent + text));
+    if (!isFull()) return emit(level, shown);
     notified.add(currentTest());
     emit('warn', truncationNotice);
   };
@@ -43,7 +57,8 @@ export function createConsole(
     (level: Level) =>
     (...args: unknown[]): void => {
       // Formatting is slow, and a chaos test may log a million lines.
-      if (!isMuted() || isTracingNode()) print(level, formatArguments(args));
+      if (isWanted()) print(level, formatArguments(args));
+      else caseOutput()?.skip();
     };
   const count = (label = 'default'): void => {
     counts.set(label, (counts.get(label) ?? 0) + 1);
@@ -63,9 +78,9 @@ export function createConsole(
     error: write('error'),
     debug: write('debug'),
     trace: write('debug'),
-    dir: (value: unknown) => print('log', formatArguments([value])),
+    dir: (value: unknown) => write('log')(value),
     dirxml: write('log'),
-    table: (rows: unknown) => print('log', formatArguments([rows])),
+    table: (rows: unknown) => write('log')(rows),
     assert: (ok?: unknown, ...args: unknown[]) => {
       if (!ok) print('error', `Assertion failed${args.length > 0 ? `: ${formatArguments(args)}` : ''}`);
     },
@@ -84,19 +99,6 @@ export function createConsole(
     },
     clear: () => undefined,
   } as unknown as Console;
-}
-
-/** As in Node. After a template, Vitest's `format` would print `10n` as `10`, and without one it quotes strings. */
-function formatArguments(args: unknown[]): string {
-  const [first] = args;
-  const specifiers = typeof first === 'string' ? first.replaceAll('%%', '').match(/%[sdjifoOc]/g) : undefined;
-  const used = specifiers === undefined ? 0 : 1 + (specifiers?.length ?? 0);
-  try {
-    const rest = args.slice(used).map((value) => (typeof value === 'string' ? value : format([value])));
-    return [...(used > 0 ? [format(args.slice(0, used))] : []), ...rest].join(' ');
-  } catch {
-    return '[a value that cannot be printed]';
-  }
 }
 
 const clip = (text: string): string =>

@@ -19,6 +19,7 @@ import { standInPackage } from '../programs/stand-in-files.ts';
 import { createTracer } from '../steps/javascript/tracer.ts';
 import { tracerPackage } from '../steps/job.ts';
 import { Recorder } from '../steps/recorder.ts';
+import { trackCaseOutput } from './case-output.ts';
 import { createConsole } from './console.ts';
 import { draftTests } from './copy/drafts.ts';
 import { runHiddenSimulation } from './copy/hidden-simulation.ts';
@@ -41,7 +42,9 @@ const now = performance.now.bind(performance);
  * Hardens this sandbox and runs a job in it. After a learner's job the sandbox must be discarded. Stages run
  * in sequence, each with fresh modules. Resolves after `finished` has been emitted.
  */
-export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
+export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
+  const caseOutput = trackCaseOutput((event) => bareHost.emit(event));
+  const sandbox: EngineHost = { ...bareHost, emit: caseOutput.emit };
   let python: PythonSession | undefined;
   const recorder = job.steps && new Recorder(job.steps, (event) => sandbox.emit(event));
   stepHooks.listener = recorder;
@@ -83,6 +86,7 @@ export async function runJob(job: Job, sandbox: EngineHost): Promise<void> {
       host.emit({ type: 'console', line });
     },
     () => stage?.currentTest,
+    caseOutput.current,
   );
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));

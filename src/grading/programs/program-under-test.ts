@@ -9,6 +9,7 @@ import { abridge, STORY_SIZES } from '../../kit/sim/search/report-violation.ts';
 import type { Trace } from '../../kit/sim/trace.ts';
 import { simulate } from '../../kit/sim/world.ts';
 import { testCase, type ActiveRun } from '../../kit/test-case.ts';
+import { wording } from '../../kit/wording.ts';
 import { conformanceChecks } from './conformance.ts';
 import { Connection, type Channel } from './connection.ts';
 import { DeterminismCheck } from './determinism.ts';
@@ -53,8 +54,8 @@ export function connectProgram(
   let lines: string[] = [];
   let isRepeating = false;
   let isLost = false;
-  /** Until there is a log, untraced turns save the system call that looks for one. */
-  let mayHaveLog = false;
+  /** Until there is a log, untraced turns save the system call that looks for one. Python in this process needs none. */
+  let mayHaveLog = wording.python !== undefined;
 
   const recorded: Channel = {
     ...channel,
@@ -79,10 +80,10 @@ export function connectProgram(
   /** Prints what earlier turns have logged, and keeps it out of the current trace. */
   const flushLog = (): void => {
     const log = takeLog();
-    const outer = testCase.current;
-    testCase.current = {};
+    const { simulation } = testCase.current;
+    testCase.current.simulation = undefined;
     if (log !== '') console.log(log.trimEnd());
-    testCase.current = outer;
+    testCase.current.simulation = simulation;
   };
 
   /** The trace up to the loss. A run that was not traced is repeated from the recorded lines. */
@@ -103,6 +104,8 @@ export function connectProgram(
     isLost = true;
     const active = testCase.current.simulation;
     const trace = active?.sim.running ? traceOf(active, error) : undefined;
+    // The repetition has no output, so the failure must still refer to the original run.
+    testCase.current.simulation = active;
     const story = trace && [
       ...abridge(formatSchedule(trace.schedule), STORY_SIZES.schedule),
       ...abridge(formatTrace(trace).slice(0, -1), STORY_SIZES.trace),

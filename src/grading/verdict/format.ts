@@ -3,7 +3,7 @@ import { coreState, passesCore } from '../../domain/kata/core-tests.ts';
 import type { Goal } from '../../domain/kata/goals.ts';
 import type { RuntimeName } from '../../domain/kata/kata.ts';
 import { plural } from '../../domain/text.ts';
-import { truncationNotice } from '../core/events.ts';
+import { overflowPrefix, truncationNotice } from '../core/events.ts';
 import { isFailed, leadingFailure } from './failure-groups.ts';
 
 /** An outcome is never shown by colour alone. */
@@ -47,8 +47,10 @@ export const isTruncated = (lines: readonly ConsoleLine[]): boolean =>
   lines.at(-1)?.text === truncationNotice;
 
 /** `2 lines printed`. `count` is for a caller that has split the lines further. */
-export const linesPrinted = (lines: readonly ConsoleLine[], count: number = lines.length): string =>
-  `${plural(count, 'line')}${isTruncated(lines) ? ' or more' : ''} printed`;
+export function linesPrinted(lines: readonly ConsoleLine[], count: number = lines.length): string {
+  const isPartial = lines.at(-1)?.text.startsWith(overflowPrefix);
+  return `${plural(count, 'line')}${isPartial ? ' or more' : ''} printed`;
+}
 
 const passedIn = (tests: readonly TestReport[]): number =>
   tests.filter(({ outcome }) => outcome === 'passed').length;

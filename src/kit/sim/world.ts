@@ -1,4 +1,4 @@
-import { testCase } from '../test-case.ts';
+import { caseChangeHook, testCase } from '../test-case.ts';
 import { dispatch } from './engine/dispatch.ts';
 import { nodesOf, type Fault } from './fault.ts';
 import { beginFault } from './engine/fault-injection.ts';
@@ -123,7 +123,9 @@ export const startWorld = <N extends SimNode>(
   return {
     now: sim.clock.now,
     advance: (until) => {
+      const isChange = testCase.current.simulation !== active;
       testCase.current.simulation = active;
+      if (isChange) caseChangeHook.onChange?.();
       advance(sim, until);
     },
     inject,

@@ -8,7 +8,7 @@ import type {
 } from '../../../domain/report.ts';
 import { titleOf } from '../../../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../../../grading/verdict/failure-groups.ts';
-import { splitMessage } from '../../../grading/verdict/failure-text.ts';
+import { interruptedLabel, splitMessage } from '../../../grading/verdict/failure-text.ts';
 import {
   exceptionLine,
   linkTexts,
@@ -79,11 +79,13 @@ export const failureView = ({
   expected,
   received,
   why,
+  isCrash,
+  advice,
   location,
   traceback,
 }: Failure): Html =>
   html`<div class="failure">
-    ${messageView(splitMessage(message))}
+    ${messageView(splitMessage(message))} ${advice === undefined ? '' : html`<p>${advice}</p>`}
     ${
       story && story.length > 0
         ? html`<ol>
@@ -102,6 +104,7 @@ export const failureView = ({
             ${traceback.map(exceptionView)}`
         : ''
     }
+    ${isCrash ? html`<p class="soft">${interruptedLabel}</p>` : ''}
     ${why === undefined ? '' : html`<p>${withInlineCode(why)}</p>`}
     ${
       location

@@ -126,7 +126,7 @@ function fitStage(stage: StageReport, fit: (failure: Failure) => Failure): Stage
 }
 
 function fitFailure(failure: Failure): Failure {
-  const { message, story, fullStory, expected, received, why, location } = failure;
+  const { message, story, fullStory, expected, received, why, advice, location } = failure;
   // The failure is at the end of a story.
   const fitSteps = (steps?: string[]) => steps?.slice(-shown.steps).map((step) => clip(step));
   return {
@@ -138,6 +138,7 @@ function fitFailure(failure: Failure): Failure {
     expected: expected && clipLines(expected),
     received: received && clipLines(received),
     why: why && clip(why),
+    advice: advice && clip(advice),
     location: location && { file: clipLabel(location.file), line: location.line, column: location.column },
   };
 }

@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest';
+import { once } from '../../domain/once.ts';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { compileModule } from '../compile/compile.ts';
+import { grade } from '../core/grade.ts';
+import { createNodeRuntime } from '../runtimes/node/runtime.ts';
+
+const suite = `import { expect, it } from 'vitest';
+import { chaos, fc, property } from 'lockstep/kit';
+const forAll = (body) => {
+  let run = 0;
+  return property({ why: '', seed: 1, runs: 50, of: fc.nat() }, (n) => body(n, ++run));
+};
+const flood = (lines, prefix = '') => { for (let i = 1; i <= lines; i++) console.log(prefix + i); };
+const search = (onRequest) => chaos({
+  why: '',
+  runs: 5,
+  cluster: { create: () => ({ start() {}, receive() {}, request: onRequest }) },
+  schedules: (seed) => ({ seed, nodes: ['n1'], until: 9, requests: [{ at: 1, node: 'n1', request: seed }] }),
+  check: () => undefined,
+});
+const hang = () => { while (true); };
+const brief = { timeout: 500 };
+
+it('passes', forAll((n, run) => console.log(run)));
+it('has one case', () => { flood(300); throw new Error(); });
+it('shrinks', forAll((n) => { console.log(n); expect(n).toBeLessThan(70); }));
+it('floods', () => flood(3000));
+it('follows a flood', () => { console.log('mine'); throw new Error(); });
+it('searches', search((seed) => { flood(3000, seed + ':'); if (seed === 4) throw new Error(); }));
+it('hangs', brief, forAll((n, run) => { console.log(run); if (run === 3) hang(); }));
+it('hangs silently', brief, forAll((n, run) => (run === 3 ? hang() : console.log(run))));
+it('hangs while shrinking', brief, forAll((n, run) => { console.log(run); if (run === 3) hang(); expect(run).toBe(1); }));
+it('hangs in a node', brief, search((seed) => { console.log(seed); if (seed === 2) hang(); }));
+it('hangs late', { timeout: 2000 }, forAll((n, run) => (run === 3 ? hang() : flood(3000))));`;
+
+const graded = once(async () => {
+  const stages = [{ id: 's', path: 's.test.ts', code: compileModule(suite, 's.test.ts') }];
+  const limits = { testMs: 10_000, suiteMs: 60_000, memoryMb: 256 };
+  return grade(
+    { files: {}, stages, limits, stopAtFailure: false },
+    createNodeRuntime(await writeNodeEngine()),
+  );
+});
+
+const numbers = (first: number, last: number, prefix = ''): string[] =>
+  Array.from({ length: last - first + 1 }, (_, index) => `${prefix}${first + index}`);
+
+it.each([
+  ['passes', numbers(1, 50)],
+  ['has one case', numbers(1, 300)],
+  ['shrinks', ['70']],
+  ['follows a flood', ['mine']],
+  ['searches', [...numbers(2801, 3000, '4:'), expect.stringContaining('last 200 of 3000 lines. The replay')]],
+  ['hangs', ['3']],
+  ['hangs silently', []],
+  ['hangs while shrinking', ['2']],
+  ['hangs in a node', ['2']],
+  ['hangs late', [expect.stringContaining('the earlier cases left no room')]],
+])('shows the right lines for a test that %s', async (title, lines) => {
+  const test = (await graded()).stages[0]?.tests.find(({ path }) => path[0] === title);
+  expect(test?.console.map(({ text }) => text)).toEqual(lines);
+});
