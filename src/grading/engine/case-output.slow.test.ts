@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { once } from '../../domain/once.ts';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { writePythonPack } from '../../loaders/bundles/python-pack.ts';
 import { compileModule } from '../compile/compile.ts';
 import { grade } from '../core/grade.ts';
+import type { PythonJob } from '../core/runtime.ts';
+import { pythonRequest } from '../python/request.ts';
 import { createNodeRuntime } from '../runtimes/node/runtime.ts';
 
 const suite = `import { expect, it } from 'vitest';
@@ -34,9 +37,10 @@ it('hangs while shrinking', brief, forAll((n, run) => { console.log(run); if (ru
 it('hangs in a node', brief, search((seed) => { console.log(seed); if (seed === 2) hang(); }));
 it('hangs late', { timeout: 2000 }, forAll((n, run) => (run === 3 ? hang() : flood(3000))));`;
 
+const limits = { testMs: 10_000, suiteMs: 60_000, memoryMb: 256 };
+
 const graded = once(async () => {
   const stages = [{ id: 's', path: 's.test.ts', code: compileModule(suite, 's.test.ts') }];
-  const limits = { testMs: 10_000, suiteMs: 60_000, memoryMb: 256 };
   return grade(
     { files: {}, stages, limits, stopAtFailure: false },
     createNodeRuntime(await writeNodeEngine()),
@@ -60,4 +64,38 @@ it.each([
 ])('shows the right lines for a test that %s', async (title, lines) => {
   const test = (await graded()).stages[0]?.tests.find(({ path }) => path[0] === title);
   expect(test?.console.map(({ text }) => text)).toEqual(lines);
+});
+
+it('in Python, shows the lines of the smallest case, or of the call that was stopped', async () => {
+  const files = {
+    'steps.py': `def recurse(n): return n >= 70 and recurse(n)
+def overflow(n):
+    print(n)
+    recurse(n)
+def hang(run):
+    print(run)
+    while run == 3: pass`,
+  };
+  const source = `import { it } from 'vitest';
+    import { fc, property } from 'lockstep/kit';
+    import { hang, overflow } from './steps';
+    const options = { why: '', seed: 1, runs: 50, of: fc.nat(100) };
+    let run = 0;
+    it('overflows', property(options, (n) => overflow(n)));
+    it('hangs', property(options, () => hang(++run)));`;
+  const stages = [{ id: 's', path: 's.test.ts', code: compileModule(source, 's.test.ts') }];
+  const kata = { slug: 'output', python: { replaces: ['steps.ts'] } };
+  const request = pythonRequest(kata, {}, { files, stages, limits, stopAtFailure: false });
+  const runtime = createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() });
+  const report = await grade(
+    { ...request, python: { ...(request.python as PythonJob), callMs: 1_500 } },
+    runtime,
+  );
+  expect(report.stages[0]?.tests).toMatchObject([
+    {
+      console: [{ text: '70' }],
+      failures: [{ isCrash: true, advice: expect.stringContaining('call stack') }],
+    },
+    { console: [{ text: '3' }], failures: [{ kind: 'timeout' }] },
+  ]);
 });
