@@ -21,7 +21,14 @@ const readers = [
   {
     id: 'learners',
     title: 'For learners',
-    pages: ['design-page', 'your-own-editor', 'node-protocol', 'mock-interviews', 'what-browsers-store'],
+    pages: [
+      'design-page',
+      'your-own-editor',
+      'stepping-through-a-test',
+      'node-protocol',
+      'mock-interviews',
+      'what-browsers-store',
+    ],
   },
   {
     id: 'teachers',

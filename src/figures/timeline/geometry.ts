@@ -24,7 +24,7 @@ export interface Geometry {
   readonly height: number;
 }
 
-/** Further faults share the last lane, because more lanes would push the rows out of view. */
+/** More lanes would push the rows out of view. Further faults are drawn without a label; the events name them. */
 const maxLanes = 6;
 /**
  * The minimum width reserved for a label, in ms, so that the labels of short adjacent bands do not overlap.
@@ -39,7 +39,8 @@ const assignLanes = ({ bands, until }: TraceModel['drawn'], scale: number | unde
       const labelMs = scale ? (band.text.length * 6.4) / scale : minLabelMs;
       const labelFrom = scale ? Math.max(0, Math.min(band.from, until - labelMs)) : band.from;
       const free = ends.findIndex((end) => end <= labelFrom);
-      const lane = free >= 0 ? free : Math.min(ends.length, maxLanes - 1);
+      const lane = free >= 0 ? free : ends.length;
+      if (lane === maxLanes) return { ...band, text: '', lane: maxLanes - 1, labelFrom };
       ends[lane] = Math.max(band.to, labelFrom + labelMs);
       return { ...band, lane, labelFrom };
     });

@@ -109,6 +109,13 @@ it('puts overlapping faults in separate lanes', () => {
   ]);
 });
 
+it('leaves out the labels of faults that find no free lane', () => {
+  const crowded = model.drawn.bands.slice(0, 1).flatMap((band) => Array.from({ length: 9 }, () => band));
+  const { bands } = geometryOf({ ...model, drawn: { ...model.drawn, bands: crowded } }, 1);
+  expect(bands).toHaveLength(9);
+  expect(bands.filter(({ text }) => text).map(({ lane }) => lane)).toEqual([0, 1, 2, 3, 4, 5]);
+});
+
 it('labels a bar with as much as fits: term and role, the term, or nothing', () => {
   const span = (from: number, to: number, role: string, term: number) =>
     ({ from, to, kind: 'up', state: { role, term } }) as const;

@@ -1,11 +1,12 @@
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { computed, useSignal } from '@preact/signals';
-import type { Trace } from '../../kit/sim/trace.ts';
+import type { Trace, TraceEvent } from '../../kit/sim/trace.ts';
 import { Button } from '../parts/button.tsx';
 import { usePlayer } from '../parts/player.ts';
 import { FigureSummary } from '../parts/readouts.tsx';
 import { Scrubber } from '../parts/scrubber.tsx';
 import { useInSight } from '../parts/use-in-sight.ts';
+import { useKeys } from '../parts/use-keys.ts';
 import { EventList, LogList, Payload } from './event-panels.tsx';
 import { TimelineKey } from './key.tsx';
 import { modelOf, lastEventIndexOf, nextChange, previousChange, type TraceModel } from './model.ts';
@@ -19,11 +20,24 @@ import './replay.css';
 /** The delay between events during playback: long enough to read a short line. */
 const playMs = 550;
 
-/** Displays a trace given as untrusted JSON. */
-export function TraceOfJson({ json }: { json: string }) {
-  const trace = useMemo(() => readTrace(json), [json]);
-  return trace ? <TraceFigure key={json} trace={trace} /> : <p>This trace cannot be displayed.</p>;
+interface ReplayActions {
+  /** Opens the code that handled the event with this index. */
+  onStepInto?: ((event: number) => void) | undefined;
 }
+
+/** Displays a trace given as untrusted JSON. */
+export function TraceOfJson({ json, onStepInto }: { json: string } & ReplayActions) {
+  const trace = useMemo(() => readTrace(json), [json]);
+  return trace ? (
+    <TraceFigure key={json} trace={trace} onStepInto={onStepInto} />
+  ) : (
+    <p>This trace cannot be displayed.</p>
+  );
+}
+
+/** No node's code runs for a fault or for an event in the network. */
+const hasHandler = (event: TraceEvent | undefined): boolean =>
+  event?.node !== undefined && !['crash', 'pause', 'resume'].includes(event.kind);
 
 /** The step that a key moves to, if any. */
 function stepForKey(event: KeyboardEvent, model: TraceModel, step: number): number | undefined {
@@ -35,7 +49,7 @@ function stepForKey(event: KeyboardEvent, model: TraceModel, step: number): numb
 }
 
 /** A replay of a trace, one event at a time. It opens at the event that broke the rule. */
-export function TraceFigure({ trace }: { trace: Trace }) {
+export function TraceFigure({ trace, onStepInto }: { trace: Trace } & ReplayActions) {
   const model = useMemo(() => modelOf(trace, true), [trace]);
   const last = model.told.length - 1;
   const position = useSignal(model.told.findLastIndex((index) => index <= (trace.culprit ?? Infinity)));
@@ -63,6 +77,12 @@ export function TraceFigure({ trace }: { trace: Trace }) {
   });
   if (last < 0) return null;
   const line = model.lines[step] ?? '';
+  const eventIndex = model.told[step] ?? 0;
+  const canStepInto = hasHandler(trace.events[eventIndex]);
+  const stepInto = (): void => {
+    player.pause();
+    if (canStepInto) onStepInto?.(eventIndex);
+  };
   // The buttons are never disabled: a disabled button would lose the focus, and the keys with it.
   return (
     <div class="figure-body replay" ref={root}>
@@ -78,13 +98,20 @@ export function TraceFigure({ trace }: { trace: Trace }) {
             {player.playing.value ? 'Pause' : 'Play'}
           </Button>
         </TimelineView>
-        <Scrubber
-          label="Event"
-          last={last}
-          position={step}
-          words={`${line} (${step + 1} of ${last + 1})`}
-          onMove={moveTo}
-        />
+        <div class="replay-position">
+          <Scrubber
+            label="Event"
+            last={last}
+            position={step}
+            words={`${line} (${step + 1} of ${last + 1})`}
+            onMove={moveTo}
+          />
+          {onStepInto && (
+            <button type="button" class="button" aria-disabled={!canStepInto} onClick={stepInto}>
+              Step into the handler
+            </button>
+          )}
+        </div>
         <FigureSummary quiet={player.playing.value}>{line}</FigureSummary>
       </div>
       <div class="replay-side">
@@ -104,18 +131,4 @@ export function TraceFigure({ trace }: { trace: Trace }) {
       </div>
     </div>
   );
-}
-
-/** Listens for keys in the element that gets the returned ref or, if it is in a dialog, in that whole dialog. */
-function useKeys(onKey: (event: KeyboardEvent) => void) {
-  const root = useRef<HTMLDivElement>(null);
-  const latest = useRef(onKey);
-  latest.current = onKey;
-  useLayoutEffect(() => {
-    const target: HTMLElement | null = root.current?.closest('dialog') ?? root.current;
-    const listener = (event: KeyboardEvent): void => latest.current(event);
-    target?.addEventListener('keydown', listener);
-    return () => target?.removeEventListener('keydown', listener);
-  }, []);
-  return root;
 }

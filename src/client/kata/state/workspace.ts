@@ -34,6 +34,7 @@ import { createLiveFigure, type LiveFigure } from './live-figure.ts';
 import { createFileActions, type FileActions } from './file-actions.ts';
 import { offerEarlierSolution } from './earlier-solution.ts';
 import { openRuntimes, type Runtimes } from './runtimes.ts';
+import { createStepRecorder, type StepRecorder } from './step-recorder.ts';
 import { createTestCopier, type TestCopier } from './test-copier.ts';
 import type { PageLanguage } from '../../../domain/kata/work-id.ts';
 import { openPython, type Python } from './python.ts';
@@ -59,6 +60,7 @@ export interface Workspace {
   history: CodeHistory;
   fileActions: FileActions;
   testCopier: TestCopier;
+  recordSteps: StepRecorder;
   exportActions: ExportActions;
   imports: ImportActions;
   derived: DerivedState;
@@ -180,6 +182,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     history: createHistory(data, store, code, notices),
     fileActions: createFileActions(data, code, layout.activeFile, notices),
     testCopier: createTestCopier(data, code, hiddenSuites, python),
+    recordSteps: createStepRecorder(kata, code, hiddenSuites, python),
     exportActions,
     imports: createImportActions({ data, code, layout, notices, importExport: exportActions.importAll }),
     languages: (data.languages ?? []).filter((each) => each !== language),

@@ -65,10 +65,11 @@ export function createGrader(options: GraderOptions): Grader {
   };
 }
 
-async function requestFor(
+/** The files and suites of a Run or a Submit. */
+export async function requestFor(
   kind: GradeKind,
   files: Files,
-  { limits, hiddenSuites }: GraderOptions,
+  { limits, hiddenSuites }: Pick<GraderOptions, 'limits' | 'hiddenSuites'>,
   only: TestSelection | undefined,
 ): Promise<GradeRequest> {
   const graded = gradedFiles(kind, files);

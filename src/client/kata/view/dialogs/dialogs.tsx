@@ -9,9 +9,20 @@ import { History } from './history.tsx';
 import { Problems } from './problems.tsx';
 import { ReplayView } from './replay-view.tsx';
 import { SolutionView } from './solution-view.tsx';
+import { steppedTest, StepperView } from './stepper-view.tsx';
+import type { StepsRequest } from '../../state/step-recorder.ts';
 
 type DialogName =
-  'files' | 'hand-in' | 'history' | 'reset' | 'starter' | 'solution' | 'problems' | 'replay' | 'copy-test';
+  | 'files'
+  | 'hand-in'
+  | 'history'
+  | 'reset'
+  | 'starter'
+  | 'solution'
+  | 'problems'
+  | 'replay'
+  | 'stepper'
+  | 'copy-test';
 
 const element = (name: DialogName) => document.getElementById(`dialog-${name}`) as HTMLDialogElement | null;
 
@@ -21,11 +32,21 @@ export function openDialog(name: DialogName): void {
   else element(name)?.showModal();
 }
 
+export function openStepper(request: StepsRequest): void {
+  steppedTest.value = request;
+  openDialog('stepper');
+}
+
 const close = (name: DialogName): void => element(name)?.close();
 
 export function Dialogs({ workspace }: { workspace: Workspace }) {
   const { history, layout } = workspace;
   useLayoutEffect(() => layout.sideRequests.subscribe(() => close('replay')), [layout]);
+  useLayoutEffect(() => layout.sideRequests.subscribe(() => close('stepper')), [layout]);
+  const uncoverEditor = (): void => {
+    close('stepper');
+    if (element('replay')?.matches(':modal')) close('replay');
+  };
   const reset = (name: DialogName): void => {
     close(name);
     void history.reset();
@@ -66,7 +87,14 @@ export function Dialogs({ workspace }: { workspace: Workspace }) {
         <History workspace={workspace} onDone={() => close('history')} />
       </Dialog>
       <Dialog name="replay" title="Replay">
-        <ReplayView />
+        <ReplayView onStepInto={openStepper} />
+      </Dialog>
+      <Dialog
+        name="stepper"
+        title="Step through"
+        closeLabel={steppedTest.value?.event === undefined ? 'Close' : 'Back to the replay'}
+      >
+        <StepperView workspace={workspace} onDone={uncoverEditor} />
       </Dialog>
       <Dialog name="copy-test" title="Copy as test">
         <CopyTestView workspace={workspace} onDone={() => close('copy-test')} />
@@ -81,8 +109,15 @@ export function Dialogs({ workspace }: { workspace: Workspace }) {
   );
 }
 
+interface DialogProps {
+  name: DialogName;
+  title: string;
+  closeLabel?: string;
+  children: ComponentChildren;
+}
+
 /** Renders its children only while it is open. */
-function Dialog({ name, title, children }: { name: DialogName; title: string; children: ComponentChildren }) {
+function Dialog({ name, title, closeLabel = 'Close', children }: DialogProps) {
   const [isOpen, setOpen] = useState(false);
   const id = `dialog-${name}`;
   // The browser does this only for a modal dialog.
@@ -103,7 +138,7 @@ function Dialog({ name, title, children }: { name: DialogName; title: string; ch
           {title}
         </h2>
         <button type="button" class="link" onClick={() => close(name)}>
-          Close
+          {closeLabel}
         </button>
       </div>
       {isOpen && children}

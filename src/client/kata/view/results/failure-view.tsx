@@ -1,31 +1,59 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Failure, SourceLocation } from '../../../../domain/report.ts';
-import { failureText, splitMessage } from '../../../../grading/verdict/failure-text.ts';
+import { failureText, splitMessage, whyLabel } from '../../../../grading/verdict/failure-text.ts';
 import { diffLines, type DiffLine } from '../../../../grading/verdict/diff.ts';
 import { CopyButton } from '../../../ui/copy-button.tsx';
-import { openDialog } from '../dialogs/dialogs.tsx';
+import { openDialog, openStepper } from '../dialogs/dialogs.tsx';
 import { replayedFailure } from '../dialogs/replay-view.tsx';
 import { InlineCode } from '../../../ui/inline-code.tsx';
+import { LoopNote, type Stepping } from './loop-note.tsx';
 import { TracebackView } from './traceback-view.tsx';
 
 interface FailureProps {
   failure: Failure;
   /** Undefined if the failure is not in the editor's code. Its location is then only text. */
   onReveal?: ((location: SourceLocation) => void) | undefined;
+  /** Set if the failure's test can be run again to record its steps. */
+  stepping?: Stepping | undefined;
   /** Further actions. */
   children?: ComponentChildren;
 }
 
 /** A failure: the expected and received values, the calls made, why it matters, and its location. */
-export function FailureView({ failure, onReveal, children }: FailureProps) {
+export function FailureView({ failure, onReveal, stepping, children }: FailureProps) {
   const { message, story, expected, received, why, location, trace, traceback } = failure;
   const { headline, output } = splitMessage(message);
   // Backticks in an exception's text are the learner's, not markup.
   const isVerbatim = failure.kind === 'error' && traceback?.at(-1)?.message.includes('`');
+  const mayBeEndless = ['timeout', 'crash'].includes(failure.kind) || failure.advice !== undefined;
+  const openReplay = (): void => {
+    replayedFailure.value = { ...failure, steps: stepping?.request };
+    openDialog('replay');
+  };
   return (
     <div class="failure">
       <p class="failure-message">{isVerbatim ? headline : <InlineCode text={headline} />}</p>
+      {failure.advice && (
+        <p>
+          <InlineCode text={failure.advice} />
+        </p>
+      )}
+      {(stepping || trace !== undefined) && (
+        <p class="failure-tools">
+          {trace !== undefined && (
+            <button type="button" class="button" onClick={openReplay}>
+              Open the replay
+            </button>
+          )}
+          {stepping && (
+            <button type="button" class="button" onClick={() => openStepper(stepping.request)}>
+              Step through
+            </button>
+          )}
+        </p>
+      )}
+      {stepping && mayBeEndless && <LoopNote {...stepping} />}
       {output !== undefined && (
         <pre class="value failure-output" tabIndex={0}>
           {output}
@@ -37,14 +65,8 @@ export function FailureView({ failure, onReveal, children }: FailureProps) {
       {expected !== undefined && received === undefined && <Value label="Expected" text={expected} />}
       {expected === undefined && received !== undefined && <Value label="Received" text={received} />}
       {traceback && <TracebackView traceback={traceback} onReveal={onReveal} />}
-      {trace !== undefined && (
-        <p>
-          <button type="button" class="button" onClick={() => openReplay(failure)}>
-            Open the replay
-          </button>
-        </p>
-      )}
-      {story && story.length > 0 && <Story failure={failure} />}
+      {story && story.length > 0 && <Story failure={failure} onReplay={openReplay} />}
+      {why && failure.isCrash && <p class="failure-label">{whyLabel(failure)}</p>}
       {why && (
         <p class="failure-why">
           <InlineCode text={why} />
@@ -76,7 +98,7 @@ export function FailureView({ failure, onReveal, children }: FailureProps) {
 const isGap = (step: string): boolean => /^… \d+ more steps? …$/.test(step);
 
 /** The test's steps. A gap opens the replay if there is one, and otherwise expands. */
-function Story({ failure }: { failure: Failure }) {
+function Story({ failure, onReplay }: { failure: Failure; onReplay: () => void }) {
   const { story = [], fullStory, trace } = failure;
   const [isExpanded, setExpanded] = useState(false);
   const list = useRef<HTMLOListElement>(null);
@@ -84,7 +106,7 @@ function Story({ failure }: { failure: Failure }) {
     setExpanded(true);
     list.current?.focus();
   };
-  const openGap = trace === undefined ? fullStory && expand : () => openReplay(failure);
+  const openGap = trace === undefined ? fullStory && expand : onReplay;
   const steps = (
     <ol class="story" ref={list} tabIndex={-1}>
       {((isExpanded && fullStory) || story).map((step, index) => (
@@ -119,11 +141,6 @@ function Story({ failure }: { failure: Failure }) {
 
 /** A longer story is folded if a replay shows it too. */
 const maxUnfoldedSteps = 12;
-
-function openReplay(failure: Failure): void {
-  replayedFailure.value = failure;
-  openDialog('replay');
-}
 
 function Value({ label, text }: { label: string; text: string }) {
   return (

@@ -48,6 +48,9 @@ export function LocalReport({ workspace, opened }: { workspace: Workspace; opene
             Close the report
           </button>
         </p>
+        {report.state === 'failed' && (
+          <p class="soft">A report has no steps. To step through a test, run it on this page.</p>
+        )}
         {limits.length > 0 && (
           <p class="stale">
             The run was limited to {limits.map(([name, value]) => `${name} “${value}”`).join(', ')}.

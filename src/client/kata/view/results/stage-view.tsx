@@ -14,6 +14,7 @@ import {
 import { ConsoleLines } from './console-lines.tsx';
 import { FailureView } from './failure-view.tsx';
 import { GoalsView } from './goals-view.tsx';
+import type { Stepping } from './loop-note.tsx';
 import { StageHelp } from './stage-help.tsx';
 import { StatusIcon } from './status-icon.tsx';
 import { TestsView } from './tests-view.tsx';
@@ -91,13 +92,16 @@ type ResultsProps = StageProps & { report: StageReport };
 function testActions({ workspace, id, access, isFromFile }: StageProps) {
   if (isFromFile) return { onReveal: undefined };
   const onReveal = workspace.reveal;
+  const kind = access ? 'submit' : 'run';
+  const stepping = (test: TestReport): Stepping => ({ workspace, request: { kind, test } });
   return access
     ? {
         onReveal,
+        stepping,
         help: (test?: TestReport) => <StageHelp workspace={workspace} stage={id} test={test} />,
         action: (test: TestReport) => <CopyTestButton workspace={workspace} test={test} />,
       }
-    : { onReveal, onRunOnly: (test: TestReport) => void workspace.grade('run', test) };
+    : { onReveal, stepping, onRunOnly: (test: TestReport) => void workspace.grade('run', test) };
 }
 
 function CoreResults(props: ResultsProps) {

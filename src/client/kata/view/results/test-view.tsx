@@ -5,6 +5,7 @@ import { isFailed } from '../../../../grading/verdict/failure-groups.ts';
 import { formatDuration, linesPrinted } from '../../../../grading/verdict/format.ts';
 import { ConsoleLines } from './console-lines.tsx';
 import { FailureView } from './failure-view.tsx';
+import type { Stepping } from './loop-note.tsx';
 import { OutcomeBadge, StatusIcon } from './status-icon.tsx';
 
 interface TestProps {
@@ -14,6 +15,7 @@ interface TestProps {
   onReveal?: ((location: SourceLocation) => void) | undefined;
   /** Only the learner's own tests can be run alone. */
   onRunOnly?: ((test: TestReport) => void) | undefined;
+  stepping?: Stepping | undefined;
   /** Shown among the actions of the first failure. */
   action?: ComponentChildren;
   /** Shown below the failures. */
@@ -21,7 +23,7 @@ interface TestProps {
 }
 
 /** A test's line, which expands to its failures and output. A failed test is a heading. */
-export function TestView({ test, open = false, onReveal, onRunOnly, action, help }: TestProps) {
+export function TestView({ test, open = false, onReveal, onRunOnly, stepping, action, help }: TestProps) {
   const { outcome, failures, console } = test;
   const [isOpen, setOpen] = useState(open);
   const line = isFailed(test) ? (
@@ -40,7 +42,12 @@ export function TestView({ test, open = false, onReveal, onRunOnly, action, help
           <summary>{line}</summary>
           {isOpen &&
             failures.map((failure, index) => (
-              <FailureView key={index} failure={failure} onReveal={onReveal}>
+              <FailureView
+                key={index}
+                failure={failure}
+                onReveal={onReveal}
+                stepping={index === 0 ? stepping : undefined}
+              >
                 {index === 0 && action}
               </FailureView>
             ))}

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { SourceLocation, StageReport, TestReport } from '../../../../domain/report.ts';
 import { groupFailures, isFailed } from '../../../../grading/verdict/failure-groups.ts';
+import type { Stepping } from './loop-note.tsx';
 import { TestView } from './test-view.tsx';
 
 interface TestsProps {
@@ -11,6 +12,7 @@ interface TestsProps {
   help?: (test?: TestReport) => ComponentChildren;
   /** An action on a test that ran to its end and failed. */
   action?: (test: TestReport) => ComponentChildren;
+  stepping?: (test: TestReport) => Stepping;
   onRunOnly?: ((test: TestReport) => void) | undefined;
 }
 
@@ -18,7 +20,7 @@ interface TestsProps {
  * A stage's tests. While it runs, they are in run order with the first failure expanded. Once it has failed, the
  * leading failure comes first, expanded, followed by similar failures, the other failures, and the remaining tests.
  */
-export function TestsView({ state, tests, onReveal, help, action, onRunOnly }: TestsProps) {
+export function TestsView({ state, tests, onReveal, help, action, stepping, onRunOnly }: TestsProps) {
   const list = (some: readonly TestReport[], open?: TestReport) =>
     some.map((test) => (
       <TestView
@@ -27,6 +29,7 @@ export function TestsView({ state, tests, onReveal, help, action, onRunOnly }: T
         open={test === open}
         onReveal={onReveal}
         onRunOnly={onRunOnly}
+        stepping={isFailed(test) ? stepping?.(test) : undefined}
         action={test.outcome === 'failed' && action?.(test)}
         help={state === 'failed' && isFailed(test) && help?.(test)}
       />

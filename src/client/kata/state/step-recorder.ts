@@ -1,0 +1,66 @@
+import type { CodeState } from '../../../browser/autosave/code.ts';
+import type { Files } from '../../../domain/files.ts';
+import type { Kata } from '../../../domain/kata/kata.ts';
+import { createLimiter } from '../../../domain/limiter.ts';
+import type { TestReport } from '../../../domain/report.ts';
+import type { NoRecording, Recording } from '../../../domain/steps/recording.ts';
+import type { StageSuite } from '../../../grading/core/runtime.ts';
+import { workerRuntime } from '../../../grading/runtimes/site.ts';
+import type { GradeKind } from '../../../grading/verdict/submission.ts';
+import { requestFor } from '../verdict/grader.ts';
+import type { Python } from './python.ts';
+
+/** A failed test to step through. */
+export interface StepsRequest {
+  kind: GradeKind;
+  test: TestReport;
+  /** The index of an event in the replay, whose handler to open at. */
+  event?: number;
+  /** The number of a call to open at, which an earlier recording left out or shortened. */
+  call?: number;
+}
+
+export interface RecordedTest {
+  recording: Recording;
+  /** The code that ran. */
+  files: Files;
+}
+
+/** Records a test with the current code, in the Worker. Rejects with a message for the learner if a download fails. */
+export type StepRecorder = (
+  request: StepsRequest,
+  signal: AbortSignal,
+) => Promise<RecordedTest | NoRecording>;
+
+const loadRecorder = () =>
+  import('../../../grading/steps/record-steps.ts').catch((cause: unknown) => {
+    throw new Error('The stepper could not be loaded. Your code is safe; reload the page.', { cause });
+  });
+
+export function createStepRecorder(
+  { limits }: Kata,
+  { autosave }: CodeState,
+  hiddenSuites: () => Promise<StageSuite[]>,
+  python: Python | undefined,
+): StepRecorder {
+  // Each open failure with an endless loop asks for a recording, and the stepper then asks for the same one.
+  const limit = createLimiter(1);
+  let latest: { key: string; recorded: RecordedTest } | undefined;
+  return ({ kind, test, event, call }, signal) =>
+    limit(async () => {
+      const { files } = autosave.session;
+      const [failure] = test.failures;
+      if (!failure) return { reason: 'This test has no failure.' };
+      const key = JSON.stringify([kind, test.id, failure.message, event, call]);
+      if (latest?.key === key && latest.recorded.files === files) return latest.recorded;
+
+      const { recordSteps } = await loadRecorder();
+      const graded = await requestFor(kind, files, { limits, hiddenSuites }, test);
+      const runtime = python ? await python.load() : workerRuntime();
+      const request = { ...graded, suites: graded.stages, test, failure, event, call };
+      const recording = await recordSteps(request, runtime, signal);
+      if ('reason' in recording) return recording;
+      latest = { key, recorded: { recording, files } };
+      return latest.recorded;
+    });
+}

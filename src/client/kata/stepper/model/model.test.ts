@@ -1,0 +1,203 @@
+import { describe, expect, it } from 'vitest';
+import type { Entry, Frame, ObjectState, Step, Value } from '../../../../domain/steps/recording.ts';
+import { routeArrows } from './arrows.ts';
+import { placeBoxes, pointersAt, rowsOf, sceneOf } from './boxes.ts';
+import { changesAt } from './changes.ts';
+import { cyclesAt, describeCycle, describeOneWayLink, originOf } from './cycles.ts';
+import { backOver, nextCall, out, over, previousCall, toLine } from './moves.ts';
+import { preview } from './preview.ts';
+import { indexRecording, momentAt, type Moment, type Run } from './run.ts';
+import { findStuckCall } from './stuck-call.ts';
+
+/** A number is a reference. */
+const valueOf = (value: string | number): Value => (typeof value === 'number' ? { ref: value } : value);
+
+function object(name: string, fields: Record<string, string | number>): ObjectState {
+  const entries = Object.entries(fields).map(([key, value]): Entry => [key, valueOf(value)]);
+  return { kind: 'object', name, entries };
+}
+
+function array(items: readonly (string | number)[]): ObjectState {
+  const entries = items.map((item, index): Entry => [String(index), valueOf(item)]);
+  return { kind: 'array', name: 'Array', entries };
+}
+
+const node = (prev: number | null, next: number | null): ObjectState =>
+  object('Node', { prev: prev ?? 'null', next: next ?? 'null' });
+
+const frame = (id: number, line: number): Frame => ({
+  id,
+  name: `f${id}`,
+  file: 'a.ts',
+  line,
+  variables: [['this', { ref: 0 }]],
+});
+
+function runOf(...parts: Partial<Step>[]): Run {
+  const steps = parts.map((part, index): Step => ({
+    kind: 'line',
+    call: 0,
+    stack: [frame(1, index + 1)],
+    objects: {},
+    ...part,
+  }));
+  return indexRecording({
+    calls: [
+      { text: 'first()', number: 0 },
+      { text: 'second()', number: 1 },
+    ],
+    callCount: 2,
+    steps,
+    openAt: 0,
+  });
+}
+
+const list = { 0: object('List', { head: 1, tail: 3 }), 1: node(null, 2), 2: node(1, 3), 3: node(2, null) };
+const cycleTexts = (moment: Moment): string[] =>
+  cyclesAt(moment).map((cycle) => describeCycle(moment, cycle));
+
+describe('cycles', () => {
+  it('finds none in a healthy doubly linked list, or among removed nodes', () => {
+    const run = runOf({ objects: { ...list, 4: node(4, 4) } });
+    expect(cycleTexts(momentAt(run, 0))).toEqual([]);
+  });
+
+  it('names a cycle without the nodes that lead to it, and finds the cycle that came first', () => {
+    const run = runOf(
+      { objects: list },
+      { objects: { 1: node(2, 2) } },
+      { objects: { 3: node(2, 2) } },
+      { objects: { 1: node(null, 2) } },
+    );
+    const end = momentAt(run, 3);
+    expect(cycleTexts(end)).toEqual(['Cycle along next: Node 2 → Node 3 → back to Node 2.']);
+    expect(originOf(end, cyclesAt(end))).toBe(1);
+    expect(cyclesAt(momentAt(run, 1))).toMatchObject([{ field: 'prev', kind: 'temporary' }]);
+  });
+
+  it('names the stale pointer of a doubly linked list', () => {
+    const moment = momentAt(runOf({ objects: { ...list, 1: node(3, 2) } }), 0);
+    expect(cyclesAt(moment).map((cycle) => describeOneWayLink(moment, cycle))).toEqual([
+      'Only Node 1.prev has no matching link back from Node 3.',
+    ]);
+  });
+
+  it.each([
+    ['new List()', 'circular'],
+    ['list.add()', 'lasting'],
+  ])('takes a ring that %s links to be %s', (text, kind) => {
+    const run = runOf({ objects: { 0: object('List', { root: 1 }), 1: node(1, 1) } });
+    expect(cyclesAt(momentAt({ ...run, calls: [{ text, number: 0 }] }, 0))).toMatchObject([
+      { kind },
+      { kind },
+    ]);
+  });
+});
+
+describe('the diagram', () => {
+  const placesAt = (moment: Moment) => placeBoxes(moment, sceneOf(moment));
+
+  it('draws a list from left to right, and moves only the arrows during a call', () => {
+    const run = runOf({ objects: list }, { objects: { 1: node(null, 3) } });
+    const moment = momentAt(run, 1);
+    expect(placesAt(moment)).toEqual(placesAt(momentAt(run, 0)));
+    const boxes = [...placesAt(moment)].map(([ref, place]) => ({ ...place, ref, rows: rowsOf(moment, ref) }));
+    expect(boxes.toSorted((a, b) => a.x - b.x).map(({ ref }) => ref)).toEqual([1, 2, 3]);
+    expect(new Set(boxes.map(({ y }) => y)).size).toBe(1);
+    expect(routeArrows(boxes).filter(({ points }) => points.length > 2)).toMatchObject([
+      { from: 1, row: { target: 3 } },
+    ]);
+    expect(Object.fromEntries(pointersAt(moment))).toEqual({ 1: ['head'], 3: ['tail'] });
+  });
+
+  it('draws the part of a long list that is near the variables', () => {
+    const nodes = Array.from({ length: 1000 }, (_, ref) => [ref, node(null, ref + 1)] as const);
+    const objects = { ...Object.fromEntries(nodes), 0: object('List', { head: 1, cursor: 500 }) };
+    const drawn = [...placesAt(momentAt(runOf({ objects }), 0)).keys()];
+    expect(drawn).toHaveLength(16);
+    expect(drawn).toEqual(expect.arrayContaining([1, 2, 500, 501]));
+  });
+
+  it('links a tree through its arrays of children, and inlines other values', () => {
+    const objects = {
+      0: object('Tree', { children: 1, tags: 3 }),
+      1: array([2]),
+      2: object('Tree', {}),
+      3: array(['7']),
+    };
+    const rows = rowsOf(momentAt(runOf({ objects }), 0), 0);
+    expect(rows.map(({ text }) => text)).toEqual(['children[0]: Tree 2', 'tags: [7]']);
+  });
+});
+
+describe('changes', () => {
+  const changesOf = (before: ObjectState, after: ObjectState) =>
+    changesAt(momentAt(runOf({ objects: { 0: before } }, { objects: { 0: after } }), 1)).list;
+  const items = Array.from({ length: 300 }, (_, index) => `k${index}`);
+
+  it('shows a small collection whole', () => {
+    expect(changesOf(array(['1']), array(['1', '2']))).toEqual([
+      { path: 'this', before: '[1]', after: '[1, 2]' },
+    ]);
+  });
+
+  it('reports an insertion into a long array, or a removal, once', () => {
+    expect(changesOf(array(items), array(items.toSpliced(7, 0, 'x')))).toEqual([
+      { path: 'this[7]', after: 'x' },
+    ]);
+    expect(changesOf(array(items), array(items.slice(1)))).toEqual([{ path: 'this[0]', before: 'k0' }]);
+  });
+
+  it('notices a key that moves to the end of a map', () => {
+    const map = (keys: string[]): ObjectState => ({
+      kind: 'map',
+      name: 'Map',
+      entries: keys.map((key) => [key, '1']),
+    });
+    expect(changesOf(map(items), map([...items.slice(1), 'k0']))).toEqual([
+      { path: 'position of this[k0]', before: '0', after: 'last' },
+    ]);
+  });
+});
+
+it('previews arrays that contain each other', () => {
+  const run = runOf({ objects: { 0: array([1]), 1: array([2]), 2: array([0]) } });
+  expect(preview(momentAt(run, 0), { ref: 0 })).toEqual({ text: 'Array(1) […]', isWhole: false });
+});
+
+describe('a call with a helper, which another call interrupts', () => {
+  const run = runOf(
+    { stack: [frame(1, 1)], objects: { 0: object('Counter', { count: '0' }) } },
+    { stack: [frame(1, 1), frame(2, 8)] },
+    { stack: [frame(1, 1), frame(2, 9)], objects: { 0: object('Counter', { count: '1' }) } },
+    { stack: [frame(1, 2)] },
+    { stack: [frame(3, 1)], call: 1 },
+    { stack: [frame(1, 3)] },
+  );
+
+  it.each([
+    { move: over, targets: [3, 2, 3, 5, 5, 5] },
+    { move: backOver, targets: [0, 0, 1, 0, 3, 3] },
+    { move: out, targets: [5, 3, 3, 5, 4, 5] },
+    { move: nextCall, targets: [4, 4, 4, 4, 5, 5] },
+    { move: previousCall, targets: [0, 0, 0, 0, 0, 4] },
+    { move: (from: Moment) => toLine(from, 9), targets: [2, 2, 2, 2, 2, 2] },
+  ])('moves to $targets', ({ move, targets }) => {
+    expect(run.steps.map((_, position) => move(momentAt(run, position)))).toEqual(targets);
+  });
+
+  it('attributes the helper’s change to the line that called it', () => {
+    expect(changesAt(momentAt(run, 3))).toMatchObject({
+      cause: 'line 1',
+      list: [{ path: 'this.count', before: '0', after: '1' }],
+    });
+    expect(changesAt(momentAt(run, 5)).cause).toBe('line 2 and other calls');
+  });
+});
+
+it('names the lines of a loop, not those of the helper in which it was stopped', () => {
+  const round = [{ stack: [frame(1, 2)] }, { stack: [frame(1, 3)] }, { stack: [frame(1, 3), frame(2, 9)] }];
+  const run = runOf({ stack: [frame(1, 1)] }, ...round, ...round, ...round);
+  expect(findStuckCall({ ...run, isStopped: true })).toMatchObject({ call: 'first()', lines: [2, 3] });
+  expect(findStuckCall(run)).toBeUndefined();
+});

@@ -1,0 +1,57 @@
+import type { Frame, Step } from '../../../../domain/steps/recording.ts';
+import { stepsOfCall, type Moment, type Run } from './run.ts';
+
+/** Returns the position to go to. At either end of the run, that is the current one. */
+export type Move = (from: Moment) => number;
+
+export const forward: Move = ({ run, position }) => Math.min(position + 1, run.steps.length - 1);
+
+export const back: Move = ({ position }) => Math.max(position - 1, 0);
+
+const isInOneOf = (frames: readonly Frame[], step: Step): boolean =>
+  frames.some(({ id }) => id === step.stack.at(-1)?.id);
+
+function nextStepIn(frames: readonly Frame[], { run, position }: Moment): number | undefined {
+  const found = run.steps.findIndex((step, index) => index > position && isInOneOf(frames, step));
+  return found < 0 ? undefined : found;
+}
+
+/** To the next line, without entering the functions that this line calls. */
+export const over: Move = (from) => nextStepIn(from.step.stack, from) ?? forward(from);
+
+export const backOver: Move = (from) => {
+  const earlier = from.run.steps.slice(0, from.position);
+  const found = earlier.findLastIndex((step) => isInOneOf(from.step.stack, step));
+  return found < 0 ? back(from) : found;
+};
+
+/** To the caller or, from the outermost function, to the end of the call. */
+export const out: Move = (from) => {
+  const callers = from.step.stack.slice(0, -1);
+  return nextStepIn(callers, from) ?? stepsOfCall(from).at(-1) ?? from.position;
+};
+
+const callStarts = ({ callSteps }: Run): number[] => callSteps.flatMap((steps) => steps[0] ?? []);
+
+export const nextCall: Move = ({ run, position }) =>
+  callStarts(run).find((start) => start > position) ?? run.steps.length - 1;
+
+/** To the start of this call or, from there, of the previous one. */
+export const previousCall: Move = ({ run, position }) =>
+  callStarts(run).findLast((start) => start < position) ?? 0;
+
+/** To the next time that a line of the current file runs or, failing that, to the last time. */
+export function toLine({ run, position, frame }: Moment, line: number): number {
+  const visits = run.steps.flatMap(({ stack }, index) => {
+    const innermost = stack.at(-1);
+    return innermost?.file === frame.file && innermost.line === line ? [index] : [];
+  });
+  return visits.find((visit) => visit > position) ?? visits.at(-1) ?? position;
+}
+
+/** The lines of the current file that this call has run so far. */
+export function linesRun(moment: Moment): Set<number> {
+  const earlier = stepsOfCall(moment).filter((position) => position < moment.position);
+  const frames = earlier.flatMap((position) => moment.run.steps[position]?.stack.at(-1) ?? []);
+  return new Set(frames.filter(({ file }) => file === moment.frame.file).map(({ line }) => line));
+}

@@ -1,0 +1,43 @@
+import type { Frame, Recording, Step } from '../../../../domain/steps/recording.ts';
+import { heapAt, reachableObjects, versionsOf, type Heap, type Versions } from './heap.ts';
+import { findLinkedObjects, labelObjects } from './links.ts';
+
+/** A recording with the indexes that the views need. A *position* is an index into `steps`. */
+export interface Run extends Recording {
+  versions: Versions;
+  /** The labels of the linked objects, which are drawn as boxes. */
+  labels: ReadonlyMap<number, string>;
+  /** The positions of each call's steps. A call has none if they were cut. */
+  callSteps: readonly (readonly number[])[];
+}
+
+export function indexRecording(recording: Recording): Run {
+  const versions = versionsOf(recording.steps);
+  const labels = labelObjects(versions, findLinkedObjects(versions));
+  const callSteps = recording.calls.map((): number[] => []);
+  recording.steps.forEach(({ call }, position) => callSteps[call]?.push(position));
+  return { ...recording, versions, labels, callSteps };
+}
+
+/** The program's state at one position. */
+export interface Moment {
+  run: Run;
+  position: number;
+  step: Step;
+  /** The innermost frame. */
+  frame: Frame;
+  heap: Heap;
+  /** The reachable objects, each with its shortest path. */
+  paths: ReadonlyMap<number, string>;
+}
+
+export function momentAt(run: Run, position: number): Moment {
+  const step = run.steps[position];
+  const frame = step?.stack.at(-1);
+  if (!step || !frame) throw new RangeError(`The recording has no step ${position}.`);
+  const heap = heapAt(run.versions, position);
+  return { run, position, step, frame, heap, paths: reachableObjects(step, heap) };
+}
+
+/** The positions of all steps in the moment's call. */
+export const stepsOfCall = ({ run, step }: Moment): readonly number[] => run.callSteps[step.call] ?? [];

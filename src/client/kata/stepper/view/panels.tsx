@@ -1,0 +1,175 @@
+import { Fragment } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { plural } from '../../../../domain/text.ts';
+import { StaticCode, usePrinted } from '../../view/printed-code.tsx';
+import type { Change, Changes } from '../model/changes.ts';
+import { linesRun, toLine } from '../model/moves.ts';
+import type { Moment } from '../model/run.ts';
+
+interface PanelProps {
+  moment: Moment;
+  onMove: (position: number) => void;
+}
+
+/** Centres an element in its panel if it is out of view. Unlike `scrollIntoView`, it never scrolls the dialog. */
+export function keepInView(panel: Element | null | undefined, selector: string): void {
+  const target = panel?.querySelector(selector)?.getBoundingClientRect();
+  if (!panel || !target) return;
+  const view = panel.getBoundingClientRect();
+  if (target.top < view.top || target.bottom > view.bottom)
+    panel.scrollTop += target.top - view.top - Math.max(0, view.height - target.height) / 2;
+  if (target.left < view.left || target.right > view.right)
+    panel.scrollLeft += target.left - view.left - (view.width - target.width) / 2;
+}
+
+/** The test's calls with their results. Keys move between calls, so only the gaps are tab stops. */
+export function CallList({
+  moment: { run, step },
+  onMove,
+  onRecord,
+}: PanelProps & { onRecord: (call: number) => void }) {
+  const { calls, callCount, callSteps } = run;
+  const list = useRef<HTMLOListElement>(null);
+  useLayoutEffect(() => keepInView(list.current, '[aria-current]'), [step.call]);
+  const gapBefore = (index: number) => {
+    const first = (calls[index - 1]?.number ?? -1) + 1;
+    const end = calls[index]?.number ?? callCount;
+    if (end <= first) return null;
+    const nearest = index <= step.call ? end - 1 : first;
+    return (
+      <li>
+        <button type="button" class="link" onClick={() => onRecord(nearest)}>
+          … {plural(end - first, 'more call')}
+        </button>
+      </li>
+    );
+  };
+  return (
+    <section class="stepper-calls">
+      <h3>
+        Calls{' '}
+        <span>
+          {(calls[step.call]?.number ?? 0) + 1} of {callCount}
+        </span>
+      </h3>
+      <ol class="stepper-scroll stepper-mono" ref={list} aria-label="Calls" tabIndex={0} translate={false}>
+        {calls.map(({ number, text, outcome, hasThrown, node, at }, index) => {
+          const start = callSteps[index]?.[0];
+          const open = (): void => (start === undefined ? onRecord(number) : onMove(start));
+          return (
+            <Fragment key={number}>
+              {gapBefore(index)}
+              <li aria-current={index === step.call ? 'step' : undefined}>
+                <button type="button" tabIndex={-1} onClick={open}>
+                  {at !== undefined && (
+                    <span class="soft">
+                      {at} ms, {node}:{' '}
+                    </span>
+                  )}
+                  {text}
+                  {outcome !== undefined && (node === undefined || hasThrown) && (
+                    <span class="soft">
+                      {' '}
+                      {hasThrown ? 'throws' : '→'} {outcome}
+                    </span>
+                  )}
+                </button>
+              </li>
+            </Fragment>
+          );
+        })}
+        {gapBefore(calls.length)}
+      </ol>
+    </section>
+  );
+}
+
+/** The current file. It marks the current line, and the lines that this call has run. */
+export function CodePanel({
+  moment,
+  onMove,
+  text,
+  onEdit,
+}: PanelProps & { text: string; onEdit: () => void }) {
+  const { file, line } = moment.frame;
+  const html = usePrinted(file, text);
+  const host = useRef<HTMLDivElement>(null);
+  const lineElements = (): Element[] => [...(host.current?.querySelectorAll('.line') ?? [])];
+  useLayoutEffect(() => {
+    const ran = linesRun(moment);
+    lineElements().forEach((element, index) => {
+      element.ariaCurrent = index + 1 === line ? 'step' : null;
+      element.toggleAttribute('data-ran', ran.has(index + 1));
+    });
+    keepInView(host.current?.querySelector('pre'), '[aria-current]');
+  }, [moment, html]);
+  const goToLine = ({ target }: MouseEvent): void => {
+    const index = lineElements().findIndex((element) => element.contains(target as Node));
+    const isSelecting = getSelection()?.isCollapsed === false;
+    if (!isSelecting) onMove(toLine(moment, index + 1));
+  };
+  return (
+    <section class="stepper-code">
+      <div class="stepper-code-head">
+        <h3>{file}</h3>
+        <button type="button" class="link" onClick={onEdit}>
+          Edit line {line}
+        </button>
+      </div>
+      <div class="printed" translate={false} ref={host} onClick={goToLine}>
+        <StaticCode path={file} text={text} html={html} />
+      </div>
+    </section>
+  );
+}
+
+const maxChanges = 30;
+
+function changeText({ before, after }: Change): string {
+  if (before === undefined) return `${after} (new)`;
+  return `${before} → ${after ?? '(removed)'}`;
+}
+
+export function ChangeList({ changes: { cause, list } }: { changes: Changes }) {
+  return (
+    <section class="stepper-changes">
+      <h3>Changed by {cause}</h3>
+      <ul class="stepper-scroll stepper-mono" aria-label="Changes" tabIndex={0} translate={false}>
+        {list.length === 0 && <li class="soft">nothing</li>}
+        {list.slice(0, maxChanges).map((change, index) => (
+          <li key={index}>
+            <b>{change.path}</b>: {changeText(change)}
+          </li>
+        ))}
+        {list.length > maxChanges && <li class="soft">… {list.length - maxChanges} more</li>}
+      </ul>
+    </section>
+  );
+}
+
+const maxPrinted = 200;
+
+/** The last lines printed so far. A run that prints nothing has no such panel. */
+export function PrintedLines({ moment: { run, position } }: { moment: Moment }) {
+  const lines = run.steps.slice(0, position + 1).flatMap(({ printed = [] }) => printed);
+  const list = useRef<HTMLOListElement>(null);
+  useLayoutEffect(() => keepInView(list.current, 'li:last-child'), [lines.length]);
+  if (!run.steps.some(({ printed }) => printed?.length)) return null;
+  return (
+    <section class="stepper-printed">
+      <h3>Printed so far</h3>
+      <ol
+        class="stepper-scroll stepper-mono"
+        ref={list}
+        aria-label="Printed so far"
+        tabIndex={0}
+        translate={false}
+      >
+        {lines.length > maxPrinted && <li class="soft">… {lines.length - maxPrinted} earlier lines</li>}
+        {lines.slice(-maxPrinted).map((line, index) => (
+          <li key={index}>{line}</li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,136 @@
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import type { Files } from '../../../../domain/files.ts';
+import type { SourceLocation } from '../../../../domain/report.ts';
+import type { Recording } from '../../../../domain/steps/recording.ts';
+import { Button } from '../../../../figures/parts/button.tsx';
+import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
+import { useKeys } from '../../../../figures/parts/use-keys.ts';
+import { changesAt } from '../model/changes.ts';
+import { back, backOver, forward, nextCall, out, over, previousCall, type Move } from '../model/moves.ts';
+import { preview } from '../model/preview.ts';
+import { indexRecording, momentAt, stepsOfCall, type Moment } from '../model/run.ts';
+import { ObjectDiagram } from './object-diagram.tsx';
+import { CallList, ChangeList, CodePanel, PrintedLines } from './panels.tsx';
+import { Variables } from './variables.tsx';
+import './stepper.css';
+
+const buttons: readonly { label: string; move: Move }[] = [
+  { label: 'Previous call', move: previousCall },
+  { label: 'Back', move: back },
+  { label: 'Step', move: forward },
+  { label: 'Step over', move: over },
+  { label: 'Step out', move: out },
+  { label: 'Next call', move: nextCall },
+];
+
+const keys: Record<string, Move> = {
+  ArrowLeft: back,
+  ArrowRight: forward,
+  ArrowUp: backOver,
+  ArrowDown: over,
+  'Shift+ArrowLeft': previousCall,
+  'Shift+ArrowRight': nextCall,
+  'Shift+ArrowDown': out,
+  Home: () => 0,
+  End: ({ run }) => run.steps.length - 1,
+};
+
+function describeStep(moment: Moment): string {
+  const { run, position, step, frame } = moment;
+  const result = step.result === undefined ? '' : ` ${preview(moment, step.result).text}`;
+  if (step.kind !== 'line') return `${frame.name} ${step.kind}s${result}`;
+  if (run.isStopped && position === run.steps.length - 1)
+    return `stopped at line ${frame.line}, still in ${frame.name}`;
+  return `line ${frame.line} is about to run, in ${frame.name}`;
+}
+
+interface StepperProps {
+  recording: Recording;
+  /** The code that was recorded. */
+  files: Files;
+  /** The number of the call that was recorded at the greatest length, if any. */
+  requestedCall: number | undefined;
+  /** Records the test again, around the call with this number. */
+  onRecord: (call: number) => void;
+  onEdit: (location: SourceLocation) => void;
+}
+
+/** A recorded test, one step at a time. */
+export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: StepperProps) {
+  const run = useMemo(() => indexRecording(recording), [recording]);
+  const position = useSignal(run.openAt);
+  const moment = useMemo(() => momentAt(run, position.value), [run, position.value]);
+  const changes = useMemo(() => changesAt(moment), [moment]);
+  const moveTo = (to: number): void => {
+    position.value = to;
+  };
+  const root = useKeys((event) => {
+    const move = keys[event.shiftKey ? `Shift+${event.key}` : event.key];
+    if (!move || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    moveTo(move(momentAt(run, position.peek())));
+  });
+  useLayoutEffect(() => {
+    // A step can remove the focused element, and the keys would then no longer reach the dialog.
+    if (document.activeElement === document.body)
+      root.current?.querySelector('input')?.focus({ preventScroll: true });
+  });
+  const { file, line } = moment.frame;
+  const { skipped } = moment.step;
+  const gap = skipped ? `, after ${skipped} left out` : '';
+  const isShortened = stepsOfCall(moment).some((index) => run.steps[index]?.skipped);
+  const callNumber = run.calls[moment.step.call]?.number ?? 0;
+  const status = `Step ${moment.position + 1} of ${run.steps.length}${gap}: ${describeStep(moment)}`;
+  // The buttons are never disabled: a disabled button would lose the focus.
+  return (
+    <div class="stepper" ref={root}>
+      <div class="stepper-controls">
+        {buttons.map(({ label, move }) => (
+          <Button key={label} main={move === forward} onPress={() => moveTo(move(moment))}>
+            {label}
+          </Button>
+        ))}
+        <Scrubber
+          label="Position"
+          last={run.steps.length - 1}
+          position={moment.position}
+          words={status}
+          onMove={moveTo}
+        />
+        <p role="status">{status}</p>
+      </div>
+      {run.cut && (
+        <p class="stepper-cut soft">
+          {run.cut}{' '}
+          {isShortened && callNumber !== requestedCall && (
+            <button type="button" class="link" onClick={() => onRecord(callNumber)}>
+              Record more of this call
+            </button>
+          )}
+        </p>
+      )}
+      <div class="stepper-panels">
+        <CodePanel
+          moment={moment}
+          onMove={moveTo}
+          text={files[file] ?? ''}
+          onEdit={() => onEdit({ file, line, column: 1 })}
+        />
+        {run.labels.size > 0 && <ObjectDiagram moment={moment} changes={changes} onMove={moveTo} />}
+        <div class="stepper-state">
+          <ChangeList changes={changes} />
+          <Variables moment={moment} changes={changes} />
+        </div>
+        <div class="stepper-test">
+          <CallList onRecord={onRecord} moment={moment} onMove={moveTo} />
+          <PrintedLines moment={moment} />
+        </div>
+      </div>
+      <p class="stepper-keys soft">
+        Left and right arrow keys: by line; with Shift, by call. Up and down: over functions. Click a line to
+        go to when it runs.
+      </p>
+    </div>
+  );
+}
