@@ -60,6 +60,28 @@ def median(latencies):
   expect(await axeViolations(page, '#pane-results')).toEqual([]);
 });
 
+test('a failed test can be stepped through, and copied for pytest', async ({ page }) => {
+  await openKata(page, 'percentiles');
+  await choose(page, 'Python');
+  await fillEditor(page, 'def median(latencies):\n    breakpoint()\n    text = "a `b`"\n    return text\n');
+  await submit(page);
+  await expect(page.locator('#pane-results .failure-message').first()).toContainText("not 'a `b`'");
+
+  await page.getByRole('button', { name: 'Step through' }).first().click();
+  const stepper = page.getByRole('dialog', { name: 'Step through' });
+  await expect(stepper.locator('.line[aria-current]')).toHaveText('breakpoint()', { timeout: 60_000 });
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await expect(stepper.getByRole('list', { name: 'Changes' })).toContainText("'a `b`'");
+  await expect(stepper.getByRole('list', { name: 'Printed so far' })).toContainText('does not pause');
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'Copy as test', exact: true }).first().click();
+  await expect(page.getByRole('dialog', { name: 'Copy as test' })).toContainText('assert median([');
+  await page.getByRole('button', { name: 'Add to my tests' }).click();
+  await expect(page.getByRole('tab', { name: 'test_copied.py' })).toBeVisible();
+});
+
 test('Python loads only when chosen, keeps its own code, and its passes count', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));

@@ -131,9 +131,7 @@ it('shows locals, the globals in use and all kinds of field, and nothing of the 
 
 it('runs none of the learner’s code to read a value', async () => {
   const { outcome, steps } = await callOf('look(');
-  expect(variablesAfter(steps)['spies']).toContain(
-    "'', 0, Spy(), Lazy{}, OrderedDict{Spy{}: 1}, <class Spy>",
-  );
+  expect(variablesAfter(steps)['spies']).toContain("'', 0, Spy, Lazy{}, OrderedDict{Spy{}: 1}, <class Spy>");
   expect(outcome).toBe('(13, [])');
 });
 
@@ -164,7 +162,7 @@ it('attaches a printed line to the next step', async () => {
 it('survives an endless recursion, and opens at the exception that failed the test', async () => {
   const { steps, openAt, calls } = await all();
   expect(calls.at(-2)?.outcome).toContain('RecursionError');
-  expect(calls.at(-1)).toMatchObject({ text: 'fail()', outcome: "KeyError('a')", hasThrown: true });
+  expect(calls.at(-1)).toMatchObject({ text: 'fail()', outcome: "KeyError: 'a'", hasThrown: true });
   expect(steps[openAt]?.stack).toMatchObject([{ name: 'fail', file: 'subject.py' }]);
 });
 

@@ -12,7 +12,7 @@ from fractions import Fraction
 from functools import lru_cache, partial
 from itertools import count, islice, repeat
 from types import FunctionType, MethodType, NoneType, SimpleNamespace
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from lockstep.env import Env, Storage
 
@@ -59,7 +59,7 @@ def read(value: object) -> str | Contents:
 
 def text_of(value: object, depth: int = 2) -> str:
     """A value on one line, much as `repr` would write it."""
-    contents = read(value)
+    contents = "env" if type(value) is Env else read(value)
     if isinstance(contents, str):
         return contents
     kind, name, fields, items, size = contents
@@ -86,9 +86,10 @@ def _text_reader(cls: type) -> Reader | None:
     if issubclass(cls, enum.Enum):
         layout = Layout(cls)
         return lambda member: _enum_text(cls, layout.fields(member))
+    base: Any
     for base in (bool, NoneType, float, complex, range, Decimal):
         if issubclass(cls, base):
-            return base.__repr__
+            return cast(Reader, base.__repr__)
     for base, reader in _TEXT_READERS:
         if issubclass(cls, base):
             return reader
@@ -113,9 +114,14 @@ def _int_text(value: int) -> str:
 
 
 def _exception_text(error: BaseException) -> str:
+    """As in the last line of a traceback."""
+    name = name_of(type(error))
     arguments = vars(BaseException)["args"].__get__(error)[:_MAX_INLINE_ITEMS]
+    if len(arguments) == 1 and type(arguments[0]) is str and not issubclass(type(error), KeyError):
+        shown = arguments[0][: limits["text"]]
+        return f"{name}: {shown}" if shown == arguments[0] else f"{name}: {shown}…"
     parts = ["…" if issubclass(type(each), BaseException) else text_of(each, 0) for each in arguments]
-    return f"{name_of(type(error))}({', '.join(parts)})"
+    return f"{name}: {', '.join(parts)}" if parts else name
 
 
 def _future_text(future: "asyncio.Future[Any]") -> str:
