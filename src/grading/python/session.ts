@@ -22,6 +22,9 @@ import { createTranslator } from './wording/translator.ts';
 
 const { queueMicrotask, setTimeout } = globalThis;
 
+/** A call gets this many times its limit while the state at its steps is read. */
+const snapshotSlowdown = 4;
+
 type TextFunction = (text: string) => string;
 
 /** Starts Python from its snapshot, without running any of the learner's code. Call it after hardening. */
@@ -35,7 +38,8 @@ export async function startPython(
   const pack = splitPack(packed);
   const entropy = new Entropy();
   const pyodide = await loadInterpreter(pack, compile, { _loadSnapshot: pack.snapshot }, { crypto: entropy });
-  const { calls, amend } = limitCalls(pyodide, job.untimed ? Infinity : callMs, emit);
+  const limitMs = job.steps?.plan ? snapshotSlowdown * callMs : callMs;
+  const { calls, amend } = limitCalls(pyodide, job.untimed ? Infinity : limitMs, emit);
   const session = pyodide.pyimport('lockstep_bridge.session') as PyProxy & {
     connect(host: object): Send;
     node_handler(askHost: TextFunction): TextFunction;

@@ -55,6 +55,9 @@ class Heap:
         self._unread: deque[tuple[int, Contents]] = deque()
 
     def value(self, value: object) -> Value:
+        # Most values are these, and every step reads them all.
+        if value is None or (type(value) is str and len(value) <= limits["text"]):
+            return repr(value)
         if reference := self._references.get(id(value)):
             return reference
         contents = read(value)

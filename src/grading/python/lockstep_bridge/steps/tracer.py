@@ -26,6 +26,8 @@ _ids = count(1)
 _stack: Stack = []
 _suspended: dict[int, Invocation] = {}
 """By the ID of the frame. The frame itself would keep its variables alive."""
+_unfinished: set["_Call"] = set()
+"""The calls that need steps and have not ended."""
 
 
 class _Call:
@@ -109,7 +111,18 @@ def _begin(frame: FrameType) -> _Call | None:
     call = _Call(traced)
     if call.is_recorded:
         traced.describe(call_text(frame))
+    if call.step:
+        _unfinished.add(call)
+    _trace_lines(bool(_unfinished))
     return call
+
+
+def _trace_lines(is_needed: bool) -> None:
+    """Most calls are only counted, and run several times faster without these events."""
+    lines = _monitoring.events.LINE | _monitoring.events.JUMP
+    events = _monitoring.get_events(_monitoring.DEBUGGER_ID)
+    if bool(events & lines) != is_needed:
+        _monitoring.set_events(_monitoring.DEBUGGER_ID, events ^ lines)
 
 
 def _on_resume(code: CodeType, _offset: int) -> object:
@@ -184,6 +197,7 @@ def _leave(kind: str, result: object) -> None:
         frame, invocation = _stack.pop()
     call = invocation.call
     if call and invocation.is_first:
+        _unfinished.discard(call)
         call.traced.end(kind, _outcome(kind, frame.f_code, result) if call.is_recorded else None)
 
 
