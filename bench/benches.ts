@@ -6,6 +6,7 @@ type Bench = (count: number | undefined, options: BenchOptions) => Promise<Row[]
 /** The benchmarks by name. Each loads only when it runs. */
 export const benches: Record<string, () => Promise<{ default: Bench }>> = {
   verdict: () => import('./verdict.ts'),
+  steps: () => import('./steps.ts'),
   simulate: () => import('./simulate.ts'),
   engine: () => import('./engine.ts'),
   grade: () => import('./grade.ts'),

@@ -18,6 +18,8 @@ import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import type { Runtime, StageSuite } from '../../grading/core/runtime.ts';
 import { checkMutationReport } from './mutate/strength.ts';
 import type { CatchTableRow } from './catch-table.ts';
+import { instrumenting } from '../../grading/steps/record-steps.ts';
+import { checkRecorded } from './rules/check-recorded.ts';
 import { checkSequel } from './rules/check-sequel.ts';
 import { checkTexts } from './rules/check-texts.ts';
 import { checkServer } from './rules/check-server.ts';
@@ -136,6 +138,13 @@ async function checkRuns(
     const trialsOf = startTrials(kata, suites, { fresh, shared: graderOn(pool) }, depth);
     return checkTrials(kata, hidden, trialsOf, recorder, depth);
   });
+  if (depth === 'full' && recorder.checks.every(({ problems }) => problems.length === 0)) {
+    const request = { files: kata.solution, stages: suites, limits: kata.kata.limits, stopAtFailure: false };
+    recorder.record(
+      'the solution passes while its steps are recorded',
+      await checkRecorded(request, graderOn(instrumenting(runtime))),
+    );
+  }
   if (depth !== 'smoke') {
     const python = async (request: GradeRequest): Promise<Report> =>
       graderOn(createNodeRuntime(engine, { pythonPack: await writePythonPack() }))(request);

@@ -18,6 +18,7 @@ function readTrace(text = ''): z.infer<typeof traceSchema> {
 }
 
 const handlerKinds = new Set(['start', 'restart', 'deliver', 'timer', 'request']);
+const faultKinds = new Set(['crash', 'pause', 'resume']);
 
 /** The handler that an event of the failure's trace belongs to. By default, the event is the culprit. */
 export function handlerOf({ trace }: Failure, index?: number): Handler | undefined {
@@ -25,6 +26,7 @@ export function handlerOf({ trace }: Failure, index?: number): Handler | undefin
   const soFar = events.slice(0, (index ?? culprit) + 1);
   const event = index === undefined ? soFar.findLast(({ node }) => node) : events[index];
   if (event?.node === undefined) return undefined;
+  if (index !== undefined && faultKinds.has(event.kind)) return undefined;
   const { node } = event;
   const handlers = soFar.filter((other) => other.node === node && handlerKinds.has(other.kind));
   const last = handlers.pop();
@@ -59,7 +61,7 @@ export function openingStep({ calls, steps, focus, isStopped }: RawRecording, fa
   const own = steps.filter((step) => step.call === call);
   const last = own.at(-1);
   if (!last || (isStopped && last === steps.at(-1))) return steps.length - 1;
-  const throwsLast = last.kind === 'throw';
+  const throwsLast = last.kind === 'throw' && calls[call]?.hasThrown;
   const opening = throwsLast ? own.findLastIndex(({ kind }) => kind !== 'throw') + 1 : 0;
   return steps.indexOf(own[opening] ?? last);
 }

@@ -10,9 +10,9 @@ export interface CallNote {
 }
 
 /** How many calls are recorded: in all, and directly before and after the focus. */
-const callLimits = { total: 100, before: 40, after: 10 };
-/** The steps that are recorded without a gap: in the focus, and in all other calls together. */
-const quotas = { focus: 2_000, shared: 2_000 };
+const callLimits = { total: 100, before: 40, after: 10, nearest: 3 };
+/** The steps that are recorded without a gap: in the focus, in each of the nearest calls, and in all other calls together. */
+const quotas = { focus: 2_000, nearest: 250, shared: 2_000 };
 
 /** The call that the job asks for. If a handler is not the learner's, it is the learner's last one before it. */
 export function requestedCall<Note extends CallNote>(
@@ -43,7 +43,12 @@ export function makePlan(calls: readonly CallNote[], focus?: CallNote, stuck?: C
   if (stuck && !ids.includes(stuck.id)) ids.push(stuck.id);
   ids.sort((one, other) => one - other);
   const share = Math.floor(quotas.shared / ids.length);
-  return { calls: ids.map((id) => ({ id, quota: id === focus?.id ? quotas.focus : share })) };
+  const nearest = calls.slice(0, centre + 1).slice(-callLimits.nearest);
+  const quotaOf = (id: number): number => {
+    if (id === focus?.id) return quotas.focus;
+    return nearest.some((call) => call.id === id) ? Math.max(share, quotas.nearest) : share;
+  };
+  return { calls: ids.map((id) => ({ id, quota: quotaOf(id) })) };
 }
 
 /** The last call of each function on each node, then the last but one, and so on. */

@@ -126,14 +126,17 @@ async function run(
 
   const result = readResult(latest.result);
   if (!result) return { reason: 'The recording of this test is damaged.' };
-  const isCutShort = latest.shouldStop || result.plan?.stop !== undefined;
+  // A suspect call is to blame for a crash. At a timeout, it is only the last of many slow ones.
+  const hasTimedOut = report.stages[0]?.tests[0]?.outcome === 'timeout';
+  const isCutShort = latest.shouldStop || (result.plan?.stop !== undefined && !hasTimedOut);
   const mismatch = isCutShort ? undefined : explainMismatch(report, test.id, failure);
   if (mismatch) return { reason: mismatch };
   if (result.refusal) return { reason: refusals[result.refusal] };
   return result.plan || result.recording ? result : { reason: tooLong };
 }
 
-const tooLong = 'This test takes too long to record, and no single call of your code is endless.';
+const tooLong =
+  'This test takes too long to record. It is slow as a whole, or is stuck in a built-in function.';
 
 /** Says why a run does not show the failure, unless it does. */
 function explainMismatch(

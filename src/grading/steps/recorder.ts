@@ -4,6 +4,7 @@ import type { StepListener } from '../../kit/step-hooks.ts';
 import { testCase } from '../../kit/test-case.ts';
 import { idleIntervalMs, type EngineEvent } from '../core/events.ts';
 import { CaseCalls } from './case-calls.ts';
+import { refusals } from './job.ts';
 import type { Handler, Plan, StepsEvent, StepsJob, StepsResult } from './job.ts';
 import type { Snapshot, StepRecorder, TracedCall } from './language.ts';
 import { makePlan, requestedCall, type CallNote } from './plan.ts';
@@ -15,6 +16,12 @@ const now = performance.now.bind(performance);
 const stepsPerCheck = 128;
 /** A call that has taken this long is reported in advance, because it may use up the memory. */
 const suspectAfterMs = 10;
+
+/** How a story writes the calls of Python's special methods. */
+const pythonOperators = new Map([
+  ['__len__', /^len\(/],
+  ['__contains__', / in \w+$/],
+]);
 
 const cases = new WeakMap<object, CaseCalls<RunningCall>>();
 
@@ -77,6 +84,7 @@ export class Recorder implements StepRecorder, StepListener {
 
   onMeasurement(what: 'speed' | 'memory'): void {
     this.send({ refusal: what }, true);
+    throw new Error(refusals[what]);
   }
 
   /** Formatting is slow, and the first run must time an endless loop as the second will run it. */
@@ -117,11 +125,12 @@ export class Recorder implements StepRecorder, StepListener {
     this.#isActive = false;
   }
 
-  /** The story's text, if it is about this function. A field's initialiser, for example, runs before the constructor. */
+  /** The story's text, if it is about this function. The story may have called a helper of the test instead. */
   #takeStoryText(name: string): string | undefined {
     const text = this.#storyText;
     const callee = text?.split('(', 1)[0]?.split(/[ .]/).at(-1);
-    if (callee !== name) return undefined;
+    const isAboutIt = pythonOperators.get(name)?.test(text ?? '') ?? callee === name;
+    if (!isAboutIt) return undefined;
     this.#storyText = undefined;
     return text;
   }
@@ -139,6 +148,7 @@ class RunningCall implements TracedCall, CallNote {
   readonly #recorder: Recorder;
   readonly #case = currentCase();
   #isListed = false;
+  #storyText: string | undefined;
   #steps = 0;
   #startedAt: number | undefined;
   /** For an endless call, the number of steps to record. In the first run, it is set once the call is suspect. */
@@ -158,8 +168,14 @@ class RunningCall implements TracedCall, CallNote {
     if (!sim?.running || this.handler) this.#list();
   }
 
-  recordIn(log: StepLog, quota: number, storyText = ''): void {
-    const call = { text: storyText, number: this.number, node: this.handler?.node, at: this.handler?.at };
+  recordIn(log: StepLog, quota: number, storyText: string | undefined): void {
+    this.#storyText = storyText;
+    const call = {
+      text: storyText ?? this.name,
+      number: this.number,
+      node: this.handler?.node,
+      at: this.handler?.at,
+    };
     this.log = new CallLog(log, call, quota, this.#stopAfter);
     this.isRecorded = true;
     this.needsSteps = true;
@@ -167,7 +183,7 @@ class RunningCall implements TracedCall, CallNote {
   }
 
   describe(text: string): void {
-    if (this.log) this.log.call.text ||= text;
+    if (this.log) this.log.call.text = this.#storyText ?? text;
   }
 
   step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
@@ -189,7 +205,10 @@ class RunningCall implements TracedCall, CallNote {
     this.hasEnded = true;
     this.#recorder.running = undefined;
     if (kind === 'throw') this.#list();
-    if (this.log) Object.assign(this.log.call, { outcome }, kind === 'throw' && { hasThrown: true });
+    // The simulator ends the handler of a node that crashes by throwing through it.
+    const isInterrupted = this.handler && !testCase.current.simulation?.sim.running;
+    if (this.log && !isInterrupted)
+      Object.assign(this.log.call, { outcome }, kind === 'throw' && { hasThrown: true });
     if (this.#stopAfter === undefined) return;
     // A loop that fills an array or a string ends with an error.
     if (kind === 'throw' && this.#recorder.job.isOverflow) this.#reportLoop(true);

@@ -2,12 +2,15 @@ import type { Call, Step } from '../../domain/steps/recording.ts';
 import { plural, truncate } from '../../domain/text.ts';
 import type { Snapshot } from './language.ts';
 
-/** Beyond its quota, a call records a line only this many times. Every line that ran is thus seen. */
+/** Beyond its quota, a call records a line only this many times. That leaves room for the lines after a loop. */
 const maxVisits = 3;
 /** The steps that are recorded before an endless call is stopped, and the quota for its beginning. */
 const endlessSteps = 60;
-/** In characters of JSON: what a call may use, and how much more for each step of its quota. */
-const sizeLimits = { perCall: 50_000, perStep: 1_000 };
+/**
+ * How much a call's snapshots may read, in characters of JSON: a base, and more for each step of its quota.
+ * Unchanged objects count too, so this limits the time as well as the size.
+ */
+const sizeLimits = { base: 30_000, perStep: 3_000 };
 /** The output that one step keeps. */
 const printLimits = { lines: 20, length: 1_000 };
 
@@ -18,18 +21,19 @@ export class StepLog {
   /** Each object's latest state, as JSON. */
   readonly #states = new Map<string, string>();
 
-  /** Returns the size of what was kept. */
+  /** Returns the size of the whole snapshot. */
   add(step: Step): number {
     const objects: Step['objects'] = {};
+    let size = JSON.stringify([step.stack, step.printed]).length;
     for (const [ref, state] of Object.entries(step.objects)) {
       const text = JSON.stringify(state);
+      size += text.length;
       if (this.#states.get(ref) === text) continue;
       this.#states.set(ref, text);
       objects[Number(ref)] = state;
     }
-    const kept = { ...step, objects };
-    this.steps.push(kept);
-    return JSON.stringify(kept).length;
+    this.steps.push({ ...step, objects });
+    return size;
   }
 }
 
@@ -41,7 +45,8 @@ export class CallLog {
   readonly #quota: number;
   readonly #tailFrom: number;
   readonly #visits = new Map<string, number[]>();
-  #sizeLeft: number;
+  readonly #maxSize: number;
+  #size = 0;
   #skipped = 0;
   #printed: string[] = [];
   #printedCount = 0;
@@ -53,14 +58,16 @@ export class CallLog {
     this.#log = log;
     this.#quota = stopAfter === undefined ? quota : endlessSteps;
     this.#tailFrom = (stopAfter ?? Infinity) - endlessSteps;
-    this.#sizeLeft = sizeLimits.perCall + quota * sizeLimits.perStep;
+    this.#maxSize = sizeLimits.base + quota * sizeLimits.perStep;
   }
 
   /** Whether to record the call's step with this number. */
   wants(number: number, kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
     const isNew = this.#visit(kind, file, line) <= maxVisits;
-    const fits = this.#sizeLeft > 0 && (isNew || number <= this.#quota);
-    const isWanted = fits || isLast || number > this.#tailFrom;
+    const hasRoom = this.#size < this.#maxSize || kind === 'throw';
+    // Half of the room is kept for the lines after a long loop.
+    const isInQuota = number <= this.#quota && 2 * this.#size < this.#maxSize;
+    const isWanted = (isNew && hasRoom) || isInQuota || isLast || number > this.#tailFrom;
     if (!isWanted) this.#skipped += 1;
     return isWanted;
   }
@@ -68,7 +75,7 @@ export class CallLog {
   record(snapshot: Snapshot): void {
     const dropped = this.#printedCount - this.#printed.length;
     if (dropped > 0) this.#printed.push(`… ${plural(dropped, 'more line')}`);
-    this.#sizeLeft -= this.#log.add({
+    this.#size += this.#log.add({
       ...snapshot,
       call: this.index,
       ...(this.#skipped > 0 && { skipped: this.#skipped }),

@@ -41,6 +41,7 @@ function guarded<T>(read: () => T, fallback: T): T {
 /** The contents of a value, or its text if it has none to show. */
 export function inspect(value: unknown): Contents | string {
   if (typeof value === 'string') return quote(value);
+  if (typeof value === 'number' && value !== 0) return String(value);
   if (Object(value) !== value) return truncate(printJavaScript(value), snapshotLimits.text);
   return guarded(() => inspectObject(value as object), 'Proxy {…}');
 }
@@ -50,6 +51,7 @@ export const classNameOf = (value: unknown): string =>
   typeof value === 'object' && value !== null ? guarded(() => nameOf(classOf(value)), '') : '';
 
 function quote(text: string): string {
+  if (text.length <= snapshotLimits.text && /^[\w .#:/-]*$/.test(text)) return `'${text}'`;
   const escaped = JSON.stringify(truncate(text, snapshotLimits.text)).slice(1, -1);
   return `'${escaped.replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 }
@@ -145,6 +147,7 @@ function withoutInternals(contents: Contents): Contents {
   return { ...contents, members: members.filter(([, value]) => isSetting(value)) };
 }
 
+/** Hardening has turned their prototypes' `constructor` into a getter. */
 const errorClasses = [RangeError, TypeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
 
 function errorText(error: Error): string {

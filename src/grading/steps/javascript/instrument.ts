@@ -1,7 +1,18 @@
 import { parse, type AnyNode, type Pattern } from 'acorn';
 import MagicString from 'magic-string';
 import { tracerName, tracerPackage } from '../job.ts';
-import { childrenOf, isFunction, isGenerated, mentionsIn, nameOf, namesIn, variablesOf } from './syntax.ts';
+import {
+  childrenOf,
+  isComputedField,
+  isFunction,
+  isPromiseCallback,
+  lastFieldOf,
+  isGenerated,
+  mentionsIn,
+  nameOf,
+  namesIn,
+  variablesOf,
+} from './syntax.ts';
 import type { FunctionNode, Variable } from './syntax.ts';
 
 /** What surrounds a node. */
@@ -9,6 +20,8 @@ interface Context {
   /** Absent outside a function's body, where there are no steps. */
   owner?: FunctionNode | undefined;
   className?: string | undefined;
+  /** In a class without a constructor, the field with which the construction ends. */
+  lastField?: AnyNode | undefined;
   hasThis: boolean;
   locals: Variable[];
   /** The variables of the enclosing functions. */
@@ -34,6 +47,7 @@ export function instrument(code: string, file: string): string {
       if (isGenerated(node)) continue;
       const inside = contextIn(node, parent, around);
       const wrappers = around.owner ? wrappersOf(node, parent, around) : [];
+      if (isComputedField(parent) && node === parent.value) wrappers.push(fieldWrapper(parent, around, file));
       for (const [before] of wrappers) output.appendLeft(node.start, before);
       if (node.type === 'ClassBody') output.appendLeft(node.start + 1, `/*${tracerName}*/`);
       if (isFunction(node)) output.appendLeft(node.body.start, prologue(node, parent, inside, file));
@@ -51,7 +65,7 @@ export function instrument(code: string, file: string): string {
 function contextIn(node: AnyNode, parent: AnyNode, around: Context): Context {
   const variables = variablesOf(node);
   if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
-    return { ...around, className: nameOf(node, parent) };
+    return { ...around, className: nameOf(node, parent), lastField: lastFieldOf(node.body) };
   if (!isFunction(node)) return { ...around, locals: [...around.locals, ...variables] };
   const mentions = new Set(mentionsIn(node));
   return {
@@ -81,18 +95,36 @@ function readers(position: number, { hasThis, locals, captured, globals }: Conte
 const stepAt = (node: AnyNode, context: Context, position = node.start): string =>
   `__frame.step(${node.loc?.start.line},${readers(position, context)})`;
 
+function entryAt(node: AnyNode, name: string, file: string, kind: string): string {
+  const site = JSON.stringify([name, file, node.loc?.start.line, kind]).slice(1, -1);
+  return `const __frame=${tracerName}.enter(${site});`;
+}
+
 function prologue(node: FunctionNode, parent: AnyNode, { className }: Context, file: string): string {
   const kind = 'kind' in parent ? parent.kind : 'function';
   const name = (kind === 'constructor' ? className : nameOf(node, parent)) ?? 'anonymous';
-  const site = JSON.stringify([name, file, node.loc?.start.line, kind]).slice(1, -1);
   const isArrow = node.type === 'ArrowFunctionExpression';
   const receiver = isArrow || kind === 'constructor' ? 'void 0' : 'this';
   const values = isArrow ? node.params.map(argumentOf).join() : '...arguments';
   const describe = `if(__frame.needsText)__frame.describe(${receiver},[${values}]);`;
-  return `{const __frame=${tracerName}.enter(${site});${describe}try`;
+  return `{${entryAt(node, name, file, kind)}${describe}try`;
 }
 
 const epilogue = 'catch(error){__frame.fail(error);throw error}finally{__frame.leave()}}';
+
+/** Runs a field's initialiser in a frame of its own, as a part of the constructor's call. */
+function fieldWrapper(
+  field: AnyNode,
+  { className = 'anonymous', lastField }: Context,
+  file: string,
+): Wrapper {
+  const entry = entryAt(field, className, file, field === lastField ? 'constructor' : 'field');
+  const step = stepAt(field, { hasThis: true, locals: [], captured: [], globals: [] });
+  return [
+    `(()=>{${entry}if(__frame.needsText)__frame.describe(void 0,[]);try{${step};return(`,
+    `)}${epilogue})()`,
+  ];
+}
 
 /** An arrow function has no `arguments`, so this rebuilds one from its parameter. */
 function argumentOf(parameter: Pattern): string {
@@ -137,12 +169,15 @@ function statementWrapper(node: AnyNode, parent: AnyNode, context: Context): Wra
   return isDeclaration || steppedStatement.test(node.type) ? [`${stepAt(node, context)};`, ''] : undefined;
 }
 
-/** Reports a value with which the function returns or is suspended. */
+/** Reports a value with which the function returns, is suspended or continues later. */
 function operandWrapper(node: AnyNode, parent: AnyNode, { owner }: Context): Wrapper | undefined {
   if (parent.type === 'ReturnStatement') {
     const isAwaited = owner?.async && owner.generator;
     return isAwaited ? [' __frame.pause(__frame.result((', ')))'] : [' __frame.result((', '))'];
   }
+  // A parameter's default value is evaluated before the frame exists.
+  const isInBody = owner !== undefined && node.start >= owner.body.start;
+  if (isInBody && isPromiseCallback(node, parent)) return ['__frame.continuing(', ')'];
   const isDelegated = parent.type === 'YieldExpression' && parent.delegate;
   const isAwaitedLoop = parent.type === 'ForOfStatement' && parent.await && node === parent.right;
   if (isDelegated || isAwaitedLoop) return [' __frame.delegate(', ')'];

@@ -1,5 +1,5 @@
 /** Questions about a syntax tree: a node's children, its variables and a function's name. */
-import type { AnyNode, Pattern } from 'acorn';
+import type { AnyNode, ClassBody, Pattern, PropertyDefinition } from 'acorn';
 
 export type FunctionNode = Extract<AnyNode, { params: unknown }>;
 
@@ -89,4 +89,25 @@ export function nameOf(node: AnyNode, parent: AnyNode): string | undefined {
   if (parent.type === 'VariableDeclarator') return keyName(parent.id);
   const isAssigned = parent.type === 'AssignmentExpression' || parent.type === 'AssignmentPattern';
   return isAssigned ? keyName(parent.left) : undefined;
+}
+
+/** Whether a node is an instance's field whose initialiser may run other code, or throw. */
+export function isComputedField(node: AnyNode): node is PropertyDefinition {
+  if (node.type !== 'PropertyDefinition' || node.static || !node.value) return false;
+  return (
+    !isFunction(node.value) && node.value.type !== 'ClassExpression' && mentionsIn(node.value).length > 0
+  );
+}
+
+/** The last such field of a class, unless a constructor follows it. */
+export function lastFieldOf({ body }: ClassBody): AnyNode | undefined {
+  const hasConstructor = body.some((member) => 'kind' in member && member.kind === 'constructor');
+  return hasConstructor ? undefined : body.findLast(isComputedField);
+}
+
+/** Whether a node is an argument of `then`, `catch` or `finally`. */
+export function isPromiseCallback(node: AnyNode, parent: AnyNode): boolean {
+  if (parent.type !== 'CallExpression' || node === parent.callee || node.type === 'SpreadElement')
+    return false;
+  return /^(?:then|catch|finally)$/.test(keyName(parent.callee) ?? '');
 }

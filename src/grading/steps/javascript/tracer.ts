@@ -15,12 +15,23 @@ const maxDepth = 500;
 /** The innermost running frame. */
 let top: TracedFrame | undefined;
 let frameCount = 0;
+/** The call that registered the callback which is starting. */
+let continued: TracedCall | undefined;
+/** The call that has begun with a field's initialiser, and that the class's constructor continues. */
+let construction: { name: string; call: TracedCall | undefined } | undefined;
+
+function beginCall(recorder: StepRecorder, name: string): TracedCall | undefined {
+  if (construction?.name !== name) return recorder.beginCall(name);
+  const { call } = construction;
+  construction = undefined;
+  return call;
+}
 
 /** The package that instrumented code imports. */
 export const createTracer = (recorder: StepRecorder): object => ({
   enter(name: string, file: string, line: number, kind: string): TracedFrame {
     refuseWhileReading();
-    return new TracedFrame(name, file, line, kind, top ? undefined : recorder.beginCall(name));
+    return new TracedFrame(name, file, line, kind, top || continued ? undefined : beginCall(recorder, name));
   },
 });
 
@@ -31,7 +42,7 @@ class TracedFrame {
   readonly #id = ++frameCount;
   readonly #name: string;
   readonly #file: string;
-  /** As in a method's definition, such as `get` or `constructor`. */
+  /** As in a method's definition, such as `get` or `constructor`. `field` is an initialiser, after which more follows. */
   readonly #kind: string;
   /** The call that began with this frame, if any. */
   readonly #ownCall: TracedCall | undefined;
@@ -51,7 +62,7 @@ class TracedFrame {
     this.#line = line;
     this.#kind = kind;
     this.#ownCall = call;
-    this.#call = call;
+    this.#call = call ?? continued;
     this.needsText = call?.isRecorded === true;
     this.resume(undefined);
   }
@@ -60,7 +71,7 @@ class TracedFrame {
     const list = args.slice(0, snapshotLimits.entries).map((value) => summarise(value));
     const owner = classNameOf(receiver).replace(/^[A-Z]+(?![a-z])|^./, (start) => start.toLowerCase());
     const callee = owner === '' ? this.#name : `${owner}.${this.#name}`;
-    const prefix = this.#kind === 'constructor' ? 'new ' : '';
+    const prefix = this.#kind === 'constructor' || this.#kind === 'field' ? 'new ' : '';
     this.#ownCall?.describe(this.#kind === 'get' ? callee : `${prefix}${callee}(${list.join(', ')})`);
   }
 
@@ -93,6 +104,10 @@ class TracedFrame {
   leave(): void {
     this.resume(undefined);
     const call = this.#ownCall;
+    if (this.#kind === 'field' && this.#exit === 'return') {
+      if (call) construction = { name: this.#name, call };
+      return this.pause(undefined);
+    }
     this.#report(this.#exit, call !== undefined && call === this.#call);
     const hasOutcome = call?.isRecorded && (this.#kind !== 'constructor' || this.#exit === 'throw');
     call?.end(this.#exit, hasOutcome ? summarise(this.#result) : undefined);
@@ -116,6 +131,20 @@ class TracedFrame {
     // oxlint-disable-next-line no-this-alias -- this also drops the frames that a stack overflow kept from leaving
     top = this;
     return value;
+  }
+
+  /** Wraps a promise's callback, so that it continues this call, as the code after an `await` does. */
+  continuing(callback: unknown): unknown {
+    if (typeof callback !== 'function') return callback;
+    const call = this.#call;
+    return (...args: unknown[]): unknown => {
+      continued = call;
+      try {
+        return Reflect.apply(callback, undefined, args);
+      } finally {
+        continued = undefined;
+      }
+    };
   }
 
   /** Wraps the operand of `yield*` or `for await`, which suspend the frame after each call of its iterator. */

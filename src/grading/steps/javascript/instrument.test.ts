@@ -1,0 +1,112 @@
+import { compileFunction } from 'node:vm';
+import { expect, it } from 'vitest';
+import { compileModule } from '../../compile/compile.ts';
+import { evaluateModule, type ModuleEnvironment } from '../../engine/modules.ts';
+import { tracerPackage } from '../job.ts';
+import type { Snapshot, StepRecorder } from '../language.ts';
+import { instrument } from './instrument.ts';
+import { createTracer } from './tracer.ts';
+
+type Main = (...args: unknown[]) => unknown;
+
+function load(code: string, tracer: object = {}): Main {
+  const compile = ((text, _, params) => compileFunction(text, params)) as ModuleEnvironment['compile'];
+  const environment = { modules: {}, forSuite: { [tracerPackage]: tracer }, forCode: {}, compile };
+  return (evaluateModule(environment, 'a.ts', code) as { main: Main }).main;
+}
+
+/** Runs the source's `main`, and records every step. */
+async function trace(source: string, ...args: unknown[]) {
+  const steps: Snapshot[] = [];
+  const outcomes: (string | undefined)[] = [];
+  const recorder: StepRecorder = {
+    print: () => undefined,
+    beginCall: () => ({
+      isRecorded: true,
+      needsSteps: true,
+      describe: () => undefined,
+      step: () => true,
+      record: (snapshot) => void steps.push(snapshot),
+      end: (_, outcome) => void outcomes.push(outcome),
+    }),
+  };
+  const main = load(instrument(compileModule(source, 'a.ts'), 'a.ts'), createTracer(recorder));
+  return { result: await main(...args), steps, outcomes };
+}
+
+const programs = {
+  'labels and empty bodies': `let i=0;a:b:for(;;){while(++i<3);for(const x of[1])if(i<5)continue a;else break b}do;while(++i<9)return i`,
+  'no semicolons': `let a = 1\nconst f = () => a++\nif (a) f()\nelse a--\nf()\nreturn(a)`,
+  'a switch': `let a='';for(var k in{x:1,y:2})switch(k){case'x':let b=1;a+=b;default:a+=k}return a,a+k`,
+  'the dead zone': `const f=()=>{try{return x}catch(error){return error.name}};const a=f();let x=1;return[a,f()]`,
+  'hoisting and names': `const a=()=>b=>({b});return[f(),a.name,a()(1),f.length];function f(x,y=()=>x){var x=2;return[x,y()]}`,
+  'an empty function': `function f(){}const g=()=>{};return[f(),g()]`,
+  finally: `function f(){try{return 1}finally{return 2}}function g(){try{throw 1}catch{return 3}finally{f()}}return[f(),g()]`,
+  classes: `class A{#a=f();b=()=>this.#a;static c=1;static{A.c++}get d(){return 1}}class B extends A{e=super.d+1\n g=[this.e];constructor(public h=f()){f();super()}}function f(){return 7}const b=new B;return[b.b(),b.b.name,b.g,b.h,A.c]`,
+  patterns: `const f=({a,b:[c]=[2],...d},[,e],...[g])=>[a,c,d,e,g];return f({a:1,z:3},[4,5],6)`,
+  templates: 'const f=(a)=>`${a}${(()=>a)()}`;enum E{A}return f(E.A)',
+  generators: `function*a(){try{const x=yield\nyield x}finally{yield 9}}function*b(){yield*a()}const i=b();return[i.next(),i.next(2),i.return(3),i.next()]`,
+  'async generators': `async function*a(){yield 1;yield*[2,3];return 4}const all=[];for await(const x of a())all.push(x);for await(const x of a())break;return all`,
+  interleaving: `const log=[];const f=async(n)=>{log.push(n);await n;log.push(n);try{await Promise.reject(n)}catch{log.push(-n)}};await Promise.all([f(1),Promise.resolve().then(()=>log.push(0),null),f(2)]);return log`,
+  'a callback in a default value': `const f=(p=Promise.resolve(1).then(String))=>p;return await f()`,
+  'a stack overflow': `const f=()=>f()+1;try{f()}catch(error){return error.name}`,
+};
+
+it.each(Object.entries(programs))('keeps the behaviour and the stack with %s', async (_, body) => {
+  const source = `export async function main(){${body}}`;
+  const { result, steps, outcomes } = await trace(source);
+  expect(result).toEqual(await load(compileModule(source, 'a.ts'))());
+  expect(outcomes).toHaveLength(1);
+  expect(steps.at(-1)).toMatchObject({ kind: 'return', stack: [{ name: 'main' }] });
+});
+
+it('shows the variables in scope at each line', async () => {
+  const source = `let total = 5, unused = 0;
+    export function main(a: number) {
+      for (const b of [2]) {
+        const a = b + 1;
+        total += a;
+      }
+    }`;
+  const { steps } = await trace(source, 1);
+  expect(steps.map(({ stack: [frame] }) => `${frame?.line}: ${frame?.variables.join(' ')}`)).toEqual([
+    '3: a,1 total,5',
+    '3: a,1 b,2 total,5',
+    '4: b,2 total,5',
+    '5: a,3 b,2 total,5',
+    '7: a,1 total,8',
+  ]);
+});
+
+it('runs none of the code in a value', async () => {
+  const { result } = await trace(`export function main() {
+    let runs = 0;
+    const run = () => { runs++; return []; };
+    class Odd extends Map { static get name() { run(); } get size() { run(); } entries() { run(); } }
+    class Bad extends Error { get name() { run(); } get message() { run(); } }
+    const values = [new Odd(), new Bad(), { get a() { run(); }, toString: run, toJSON: run }];
+    const proxies = [new Proxy({}, { ownKeys: run }), new Proxy([], { get: run, getPrototypeOf: run })];
+    return runs;
+  }`);
+  expect(result).toBe(0);
+});
+
+it.each([
+  ['[1n, -0, NaN, Symbol("a"), "it\'s"]', "[1n, -0, NaN, Symbol(a), 'it\\'s']"],
+  ['[new Date(0), new Date(NaN), /a/]', '[Date 1970-01-01T00:00:00.000Z, Invalid Date, RegExp(a)]'],
+  ['[new RangeError("no"), Promise.resolve(), main]', '[RangeError: no, Promise {…}, function main]'],
+  ['[Uint8Array.of(7), new Map([[{}, new Set([1])]])]', '[[7], Map { {} => Set { 1 } }]'],
+  ['new (class Box { #a = 1; b = 2 })', 'Box { b: 2, #a: 1 }'],
+])('prints %s', async (code, text) => {
+  expect((await trace(`export const main = () => ${code};`)).outcomes).toEqual([text]);
+});
+
+it('hides the contents of the test’s doubles', async () => {
+  class Store {
+    answer = 'secret';
+  }
+  const env = { id: 'n1', sent: ['secret'], send: () => 'secret', now: () => 0 };
+  const { steps, outcomes } = await trace('export const main = (...all) => all;', new Store(), env);
+  expect(outcomes).toEqual(["[Store {…}, { id: 'n1', … }]"]);
+  expect(JSON.stringify(steps)).not.toContain('secret');
+});

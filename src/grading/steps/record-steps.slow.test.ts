@@ -1,0 +1,144 @@
+import { assert, beforeAll, expect, it } from 'vitest';
+import type { Failure } from '../../domain/report.ts';
+import type { Trace } from '../../kit/sim/trace.ts';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { grade } from '../core/grade.ts';
+import type { Runtime } from '../core/runtime.ts';
+import { createNodeRuntime } from '../runtimes/node/runtime.ts';
+import { recordSteps, type StepsRequest } from './record-steps.ts';
+
+let runtime: Runtime;
+beforeAll(async () => {
+  runtime = createNodeRuntime(await writeNodeEngine());
+});
+
+const code = `import { double } from './double';
+export class Box {
+  #items = [double(1)];
+  constructor() {}
+  add(item) { console.log('adding', item); this.#items.push(item); }
+  get(index) { return double(index); }
+  get size() { return this.#items.length; }
+  count(n) { let i = 0; while (i < n) i++;
+    return i; }
+  spin() { for (;;) try { while (true); } catch {} }
+  fill() { for (;;) this.#items.push({}); }
+  *all() { while (true) yield 1; }
+  async poll() { while (true) await null; }
+  async wait() { await new Promise(() => {}); }
+}
+export class Peer {
+  seen = 0;
+  constructor(readonly env) {}
+  get state() { return this.seen; }
+  start() { for (const n of [1, 2]) this.env.setTimer('t' + n, 5); }
+  timer(name) { this.seen++; }
+}`;
+const double = `export function double(n) {
+  if (n < 0) throw new RangeError('negative');
+  return 2 * n;
+}`;
+const limits = { testMs: 20_000, suiteMs: 40_000, memoryMb: 256 };
+const suites = [{ id: 'stage', path: 'a.test.ts', code: '', own: true }];
+const timeout: Failure = { kind: 'timeout', message: 'This test was still running.' };
+
+/** Grades a test, unless its failure is given. */
+async function requestFor(body: string, given?: Failure): Promise<StepsRequest> {
+  const source = `import { expect, it } from 'vitest'; import * as kit from 'lockstep/kit';
+    import { Box, Peer } from './box'; it('a', ${body});`;
+  const files = { 'box.ts': code, 'double.ts': double, 'a.test.ts': source };
+  const report = given
+    ? undefined
+    : await grade({ files, stages: suites, limits, stopAtFailure: true }, runtime);
+  const failure = given ?? report?.stages[0]?.tests[0]?.failures[0];
+  assert(failure);
+  return { test: { id: 'stage › a', stage: 'stage' }, failure, files, suites, limits };
+}
+
+async function record(request: StepsRequest) {
+  const recording = await recordSteps(request, runtime);
+  if ('reason' in recording) throw new Error(recording.reason);
+  const step = recording.steps[recording.openAt];
+  assert(step);
+  return {
+    ...recording,
+    step,
+    call: recording.calls[step.call],
+    texts: recording.calls.map(({ text }) => text),
+  };
+}
+
+const story = (body: string): string =>
+  `kit.story('', async (s) => { const b = s.create('b', Box); ${body} })`;
+const property = (body: string): string =>
+  `kit.property({ why: '', seed: 1, runs: 50, of: kit.fc.nat(99) }, (n, s) => { const b = s.create('b', Box); ${body} })`;
+
+it('records the smallest case with its output, and opens at the wrong result', async () => {
+  const body = 'b.add(n); const got = b.get(n); b.size; expect(got).toBeLessThan(20);';
+  const { texts, call, steps, cut } = await record(await requestFor(property(body)));
+  expect(texts).toEqual(['const b = new Box()', 'b.add(10)', 'b.get(10)', 'b.size']);
+  expect(call).toMatchObject({ text: 'b.get(10)', outcome: '20' });
+  expect(steps.flatMap(({ printed = [] }) => printed)).toEqual(['adding 10']);
+  expect(cut).toBeUndefined();
+});
+
+it('opens where an error arose', async () => {
+  const { step } = await record(await requestFor(story('try { b.get(-1); } finally { b.add(1); }')));
+  expect(step).toMatchObject({ kind: 'throw', result: 'RangeError: negative' });
+  expect(step.stack.map(({ file, line }) => `${file}:${line}`)).toEqual(['box.ts:6', 'double.ts:2']);
+});
+
+it('keeps rare calls and the lines after a long loop, and can open a call that it left out', async () => {
+  const request = await requestFor(story('b.count(1e6); for (let i = 0; i < 500; i++) b.get(i); b.get(-1);'));
+  const { texts, steps, cut, isStopped } = await record(request);
+  expect(texts.slice(0, 3)).toEqual(['const b = new Box()', 'b.count(1000000)', 'b.get(403)']);
+  expect(steps.find(({ skipped }) => skipped)).toMatchObject({ kind: 'line', stack: [{ line: 9 }] });
+  expect(cut).toMatch(/leaves out 403 calls and 1,999,\d+ steps/);
+  expect(isStopped).toBeUndefined();
+  expect((await record({ ...request, call: 102 })).call?.text).toBe('b.get(100)');
+});
+
+it.each([
+  ['b.spin()', 10, property('b.count(1e5); if (n > 50) b.spin();')],
+  ['b.fill()', 11, story('b.count(1e5); b.fill();')],
+  ['b.all()', 12, story('b.count(1e5); for (const item of b.all());')],
+  ['b.poll()', 13, story('b.count(1e5); await b.poll();')],
+])('stops the endless %s at its line', async (text, line, body) => {
+  const { texts, step, isStopped } = await record(await requestFor(body, timeout));
+  expect(texts).toEqual(['const b = new Box()', 'b.count(100000)', text]);
+  expect(step.stack).toMatchObject([{ line }]);
+  expect(isStopped).toBe(true);
+});
+
+it('opens at a call that waits forever', async () => {
+  const { call } = await record(await requestFor(story('const p = b.wait(); b.add(1); await p;'), timeout));
+  expect(call).toEqual({ text: 'b.wait()', number: 1 });
+});
+
+it('opens at the handler of the culprit, or of a chosen event', async () => {
+  const request = await requestFor(`kit.chaos({
+    why: '', runs: 2, schedules: (seed) => ({ seed, nodes: ['a'], until: 20 }),
+    cluster: { create: (env) => new Peer(env), observe: (node) => node.state },
+    check({ history }) {
+      const culprit = history.find(({ state }) => state === 1);
+      return culprit && { rule: 'r', at: culprit.at, culprit, message: 'no' };
+    },
+  })`);
+  const { call, texts } = await record(request);
+  expect(call).toMatchObject({ text: "peer.timer('t1')", node: 'a', at: 5 });
+  expect(texts).toHaveLength(4);
+  const { events } = JSON.parse(request.failure.trace ?? '') as Trace;
+  const event = events.findLastIndex(({ kind }) => kind === 'timer');
+  expect((await record({ ...request, event })).call?.text).toBe("peer.timer('t2')");
+});
+
+it.each([
+  ['measures speed', '() => kit.growth({})'],
+  ['measures memory', '() => kit.retention(() => {})'],
+  ['passes now', story('')],
+  ['fails differently', story('b.get(-1);')],
+  ['without running any', '() => { throw new Error("no"); }'],
+  ['not valid TypeScript', '{{'],
+])('gives the reason: %s', async (reason, body) => {
+  await expect(record(await requestFor(body, { kind: 'error', message: 'no' }))).rejects.toThrow(reason);
+});
