@@ -77,6 +77,10 @@ test('an assignment’s site has no solution or private test, and says what is c
     await page.getByRole('button', { name: 'Hand in…' }).click();
     await expect(page.getByLabel('Your name or student number')).toBeVisible();
     await page.keyboard.press('Escape');
+    await submit(page);
+    await page.getByRole('button', { name: 'Step through' }).first().click();
+    await expect(page.getByRole('list', { name: 'Calls' })).toContainText('BoundedQueue');
+    await page.keyboard.press('Escape');
     await fillEditor(page, await readFile(inKata('solution/bounded-queue.ts'), 'utf8'));
     await submit(page);
     const ending = page.getByRole('region', { name: 'What next' });

@@ -76,6 +76,9 @@ test('the course download is atomic, and afterwards any kata works offline @slow
   await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Submit' }).click();
   await expect(page.locator('.verdict')).toContainText('stage', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Step through' }).first().click();
+  await expect(page.getByRole('list', { name: 'Calls' })).toContainText('HashRing');
+  await page.keyboard.press('Escape');
   expect((await downloadProject(page)).suggestedFilename()).toBe('hash-ring.zip');
   await page.goto(`${host.origin}/katas/percentiles/python/`);
   // The switch appears when the language server runs, which is loaded after Python.

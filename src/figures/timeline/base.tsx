@@ -134,7 +134,7 @@ interface BandProps {
   scale: Scale;
 }
 
-function BandShape({ band: { from, to, fault, lane }, nodes, geometry, scale }: BandProps) {
+function BandShape({ band: { from, to, fault, lane, text }, nodes, geometry, scale }: BandProps) {
   const x = from * scale;
   const width = Math.max(1, (to - from) * scale);
   const y = lane * SIZE.lane;
@@ -143,7 +143,7 @@ function BandShape({ band: { from, to, fault, lane }, nodes, geometry, scale }: 
       {shaded(fault, nodes).map((node) => (
         <rect key={node} x={x} width={width} y={geometry.y(node) - geometry.row / 2} height={geometry.row} />
       ))}
-      <path d={`M${x} ${y + SIZE.lane + 1}v-5h${width}v5`} />
+      {text && <path d={`M${x} ${y + SIZE.lane + 1}v-5h${width}v5`} />}
     </g>
   );
 }

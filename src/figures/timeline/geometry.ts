@@ -24,7 +24,7 @@ export interface Geometry {
   readonly height: number;
 }
 
-/** More lanes would push the rows out of view. Further faults are drawn without a label; the events name them. */
+/** More lanes would push the rows out of view. Further faults are only shaded; the events name them. */
 const maxLanes = 6;
 /**
  * The minimum width reserved for a label, in ms, so that the labels of short adjacent bands do not overlap.

@@ -35,16 +35,20 @@ export function PrintedCode({ workspace, place, onPoint }: PrintedCodeProps) {
  */
 export function usePrinted(path: string, text: string, starter?: string): string | undefined {
   const [printed] = useState(readPrinted);
-  const [own, setOwn] = useState<{ text: string; html: string }>();
-  const known = text === starter ? printed.get(path) : undefined;
+  // By text, because the stepper switches between files faster than they are highlighted.
+  const [own, setOwn] = useState<ReadonlyMap<string, string>>(new Map());
+  const known = (text === starter ? printed.get(path) : undefined) ?? own.get(text);
   useEffect(() => {
     if (known !== undefined) return;
     void import('../../editor/highlighter.ts').then(
-      async ({ highlightToHtml: printCode }) => setOwn({ text, html: await printCode(text) }),
+      async ({ highlightToHtml }) => {
+        const html = await highlightToHtml(text);
+        setOwn((others) => new Map(others).set(text, html));
+      },
       () => undefined, // The code is readable without highlighting.
     );
   }, [text, known]);
-  return known ?? (own?.text === text ? own.html : undefined);
+  return known;
 }
 
 /** A file with line numbers. It is plain text until there is `html`. */

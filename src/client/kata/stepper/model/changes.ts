@@ -13,6 +13,8 @@ export interface Change {
 export interface Changes {
   /** What made them, as in `line 12`. */
   cause: string;
+  /** The moment that is compared with. */
+  earlier: Moment;
   list: Change[];
   /** The moment's entries that are new or have a new value. */
   entries: ReadonlySet<Entry>;
@@ -47,8 +49,15 @@ interface Difference {
   current?: Entry | undefined;
 }
 
-const haveSameValue = (a: Entry | undefined, b: Entry | undefined): boolean =>
-  a !== undefined && b !== undefined && identityOf(a[1]) === identityOf(b[1]);
+/** An object beyond a step's limit is recorded as text, such as `Node {…}`. */
+const isUnrecorded = (value: Value): boolean => typeof value === 'string' && /[[{(]…[\]})]$/.test(value);
+
+function haveSameValue(a: Entry | undefined, b: Entry | undefined): boolean {
+  if (!a || !b) return false;
+  // The limit moves from step to step, which changes nothing in the program.
+  if (typeof a[1] !== typeof b[1]) return isUnrecorded(a[1]) || isUnrecorded(b[1]);
+  return identityOf(a[1]) === identityOf(b[1]);
+}
 
 /** A set's item is identified by its value, and any other entry by its key. */
 const idOf = ([key, value]: Entry): string | number => identityOf(key === '' ? value : key);
@@ -112,7 +121,8 @@ export function changesAt(now: Moment): Changes {
     const after = now.heap(ref);
     if (!before || !after || before === after) continue;
     const path = linkedName(now, ref) ?? shortestPath;
-    const found = compareObjects(before, after);
+    // An entry that seems new may have been among the omitted ones.
+    const found = compareObjects(before, after).filter(({ old }) => old || !before.omitted);
     differences.push(...found);
     const was = previewObject(earlier, before, smallCollection);
     const is = previewObject(now, after, smallCollection);
@@ -130,5 +140,10 @@ export function changesAt(now: Moment): Changes {
     differences.push(...inScope);
     list.push(...inScope.map((each) => describe(keyText(each.key), each)));
   }
-  return { cause, list, entries: new Set(differences.flatMap(({ current }) => (current ? [current] : []))) };
+  return {
+    cause,
+    earlier,
+    list,
+    entries: new Set(differences.flatMap(({ current }) => (current ? [current] : []))),
+  };
 }

@@ -31,8 +31,8 @@ function existsAt(run: Run, position: number, { field, refs }: Omit<Cycle, 'kind
   return refs.every((ref, index) => follow(heap, ref, field) === refs[(index + 1) % refs.length]);
 }
 
-/** `new List()`, or `List()` in Python. */
-const constructorCall = /^(\w+ = )?(new )?[A-Z]\w*\(/;
+/** `const list = new List()`, or `List()` in Python. */
+const constructorCall = /^([\w ]+ = )?(new )?[A-Z]\w*\(/;
 
 function isSentinel(run: Run, ref: number, field: string): boolean {
   const first = run.steps[run.versions.get(ref)?.[0]?.step ?? 0];

@@ -83,7 +83,8 @@ describe('cycles', () => {
   });
 
   it.each([
-    ['new List()', 'circular'],
+    ['const list = new List()', 'circular'],
+    ['List()', 'circular'],
     ['list.add()', 'lasting'],
   ])('takes a ring that %s links to be %s', (text, kind) => {
     const run = runOf({ objects: { 0: object('List', { root: 1 }), 1: node(1, 1) } });
@@ -146,6 +147,19 @@ describe('changes', () => {
       { path: 'this[7]', after: 'x' },
     ]);
     expect(changesOf(array(items), array(items.slice(1)))).toEqual([{ path: 'this[0]', before: 'k0' }]);
+  });
+
+  it('ignores an object that drops out of the recording', () => {
+    expect(changesOf(object('Ring', { last: 1 }), object('Ring', { last: 'Point {…}' }))).toEqual([]);
+  });
+
+  it('does not call an entry new when it moves into the recorded part of a map', () => {
+    const before = { ...object('Map', { a: '1', b: '2' }), kind: 'map', omitted: 9 } as const;
+    const after = { ...object('Map', { b: '2', c: '3' }), kind: 'map', omitted: 8 } as const;
+    expect(changesOf(before, after)).toEqual([
+      { path: 'size of this', before: '11', after: '10' },
+      { path: 'this[a]', before: '1' },
+    ]);
   });
 
   it('notices a key that moves to the end of a map', () => {

@@ -22,7 +22,7 @@ export function Variables({ moment, changes }: Pick<Tree, 'moment' | 'changes'>)
     setAllExpanded(new Map(expanded).set(path, isExpanded));
   const tree = { moment, changes, expanded, setExpanded };
   const { stack, result, kind, omittedFrames = 0 } = moment.step;
-  const receiver = stack.flatMap(({ variables }) => variables).find(isReceiver);
+  const receiver = stack.flatMap(({ variables }) => variables).findLast(isReceiver);
   const receiverRef = refOf(receiver?.[1]);
   const fields = receiverRef === undefined ? undefined : moment.heap(receiverRef);
   const variablesOf = (frame: Frame): Entry[] => {
@@ -109,8 +109,10 @@ function Row({ tree, entry, path, opensIfSmall = false }: RowProps & { entry: En
   const canExpand = state !== undefined && (isLinked || !isWhole);
   const isSmall = state?.kind !== 'object' && (state?.entries.length ?? 0) <= fewEntries;
   const isExpanded = canExpand && (expanded.get(path) ?? (opensIfSmall && isSmall && !isLinked));
-  const isChanged =
-    changes.entries.has(entry) || (!isLinked && state?.entries.some((item) => changes.entries.has(item)));
+  const oldState = ref === undefined || isLinked ? undefined : changes.earlier.heap(ref);
+  const hasNewContents =
+    oldState && (oldState !== state || preview(changes.earlier, value, previewRoom).text !== text);
+  const isChanged = changes.entries.has(entry) || hasNewContents;
   const alias = ref === undefined || isLinked ? undefined : moment.paths.get(ref);
   const content = (
     <>

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { useLazy } from '../../../../browser/loading/use-lazy.ts';
 import type { SourceLocation, TestReport } from '../../../../domain/report.ts';
-import { truncate } from '../../../../domain/text.ts';
 import { splitMessage } from '../../../../grading/verdict/failure-text.ts';
 import { InlineCode } from '../../../ui/inline-code.tsx';
 import type { StepsRequest } from '../../state/step-recorder.ts';
@@ -57,9 +56,9 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   );
 }
 
-const oneLine = (value: string): string => truncate(value.replaceAll(/\n\s*/g, ' '), 160);
+const isShort = (value: string | undefined): value is string => value !== undefined && value.length <= 80;
 
-/** The test's title and its failure, with the two values unless the message has them. */
+/** The test's title and its failure, with the two values if they are short and the message lacks them. */
 function Headline({ test: { path, failures } }: { test: TestReport }) {
   const { message = '', expected, received } = failures[0] ?? {};
   const { headline } = splitMessage(message);
@@ -67,10 +66,10 @@ function Headline({ test: { path, failures } }: { test: TestReport }) {
     <p class="replayed-failure" tabIndex={0}>
       <span class="soft">{path.at(-1)}: </span>
       <InlineCode text={headline} />
-      {expected !== undefined && received !== undefined && !headline.includes(received) && (
+      {isShort(expected) && isShort(received) && !headline.includes(received) && (
         <>
           {' '}
-          Expected <code>{oneLine(expected)}</code>, received <code>{oneLine(received)}</code>.
+          Expected <code>{expected}</code>, received <code>{received}</code>.
         </>
       )}
     </p>
