@@ -137,7 +137,7 @@ export function placeBoxes({ run }: Moment, scene: readonly number[]): Map<numbe
 
   // Unconnected structures go side by side, because the diagram has more width than height.
   const places = new Map<number, Place>();
-  let left = sizes.gap / 2;
+  let left = sizes.gap;
   for (const ref of refs) {
     if (places.has(ref)) continue;
     const group = connectedTo(ref, links);
