@@ -10,6 +10,7 @@ import { parseMdx } from '../../loaders/lessons/mdx-tree.ts';
 import type { CheckRecorder } from '../check-results.ts';
 import { planRuns, type Depth } from './plan.ts';
 import { checkImpostor } from './rules/check-impostor.ts';
+import { checkRecorded } from './rules/check-recorded.ts';
 import { checkSamples, checkSolution, checkStarter } from './rules/check-reports.ts';
 import type { Grader, Trial } from './trials.ts';
 
@@ -78,6 +79,17 @@ export async function checkPython(
       checkImpostor(impostor, (of('solution')[0] as Trial).report, of(`impostors/${impostor.name}`)),
       impostor.belief,
     );
+  if (depth !== 'full' || checkSolution(of('solution')).length > 0) return;
+  // Tracing is slow, so each simulation and each property gets one seed.
+  const request = {
+    files: filesOf('solution'),
+    stages: hidden,
+    limits: kata.kata.limits,
+    seed: 1,
+    stopAtFailure: false,
+  };
+  const problems = await checkRecorded(pythonRequest(kata.kata, kata.starter, request, starter), grade);
+  record('Python: the solution passes while its steps are recorded', problems);
 }
 
 /** An author names a test as the suite does. Only its ID still has that spelling. */
