@@ -43,12 +43,14 @@ const wordsOf = (text: string): string =>
     .join() ?? text;
 
 function failedCall(calls: readonly Call[], { message, received }: Failure): number {
+  const status = /\bstatus: (\d+)/.exec(received ?? '')?.[1] ?? received;
   const clues: ((call: Call) => boolean)[] = [
     ({ hasThrown, outcome = '' }) =>
       hasThrown === true && message.includes(outcome.replace(/^\w+: |…$/g, '')),
     ({ text }) => message.includes(text),
     ({ outcome }) =>
       outcome !== undefined && received !== undefined && wordsOf(outcome) === wordsOf(received),
+    ({ outcome }) => outcome === `Response(${status})`,
     ({ text }) => text.endsWith(')'),
   ];
   const matches = clues.map((clue) => calls.findLastIndex(clue));

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import type { Step } from '../../domain/steps/recording.ts';
+import { openingStep } from './opening.ts';
+
+const calls = [
+  { number: 0, text: 'app.get(1)', outcome: '{ a: 1, b: 2 }' },
+  { number: 1, text: 'app.fetch(1)', outcome: 'Response(302)' },
+  { number: 2, text: 'app.fetch(2)', outcome: 'Response(204)' },
+  { number: 3, text: 'app.size', outcome: '7' },
+];
+const steps = calls.map(({ number }): Step => ({ kind: 'return', call: number, stack: [], objects: {} }));
+
+it.each([
+  ['the call that the message names', '`app.get(1)` is wrong.', '7', 0],
+  ['the call that returned the value', '', '{\n  b: 2,\n  a: 1\n}', 0],
+  ['the response with the status', '', "{ what: 'GET', status: 302 }", 1],
+  ['the last call that is not a getter', '', 'false', 2],
+])('opens at %s', (_, message, received, index) => {
+  expect(openingStep({ calls, steps, callCount: 4 }, { kind: 'assertion', message, received })).toBe(index);
+});
