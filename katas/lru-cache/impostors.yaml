@@ -2213,3 +2213,12 @@ registers-caches-that-expire:
         put: |-
           check(options);
           if (options.ttlMs) toSweep.push(this);
+
+keys-stops-at-a-falsy-key:
+  stage: evict
+  test: lists the key 0 and the keys after it
+  belief: Only the sentinel has a falsy key.
+  edits:
+    lru-cache.ts:
+      - find: '.entry; entry; entry'
+        put: '.entry; entry?.key; entry'

@@ -1255,3 +1255,12 @@ gives-up-after-20-resends:
         put: |2-
             #number = 0;
             #tries = 0;
+
+own-cursor-in-code-units:
+  stage: transform
+  test: moves a cursor by one for an emoji that its own user types
+  belief: Typing moves the cursor by the length of the typed string.
+  edits:
+    transform.ts:
+      - find: moved += lengthOf(part);
+        put: 'moved += at === cursor ? part.length : lengthOf(part);'

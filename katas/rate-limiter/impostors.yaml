@@ -969,3 +969,23 @@ at-most-10000-keys:
               this.#entries.set(key, entry);
               older.newer = this.#sentinel.older = entry;
               if (this.#entries.size > 10_000) this.#remove(this.#sentinel.newer);
+
+falsy-key-stops-eviction:
+  stage: million
+  test: evicts the key 0, the empty string and the keys after them
+  belief: Only the sentinel has a falsy key.
+  edits:
+    expiring-map.ts:
+      - find: 'while (now - '
+        put: 'while (this.#sentinel.newer.key && now - '
+
+at-most-100000-keys:
+  stage: million
+  test: still limits a key after a flood of other keys (createLimiter)
+  belief: No real traffic reaches a generous cap on the number of keys.
+  edits:
+    expiring-map.ts:
+      - find: return entry;
+        put: |-
+          if (this.#entries.size > 100_000) this.#remove(this.#sentinel.newer);
+          return entry;

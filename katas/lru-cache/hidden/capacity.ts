@@ -114,3 +114,12 @@ it(
     compare: 'order',
   }),
 );
+
+it(
+  'lists the key 0 and the keys after it',
+  story('A loop that runs `while (node.key)` takes the key 0 for the end of the list.', (s) => {
+    const cache = s.create('cache', LruCache<number, string>, { capacity: 3 });
+    for (const id of [1, 0, 2]) cache.set(id, `user ${id}`);
+    expect([...cache.keys()]).toEqual([2, 0, 1]);
+  }),
+);

@@ -88,16 +88,16 @@ transforms(
 
 transforms(
   'puts a’s insert first when both replace the same range',
-  'If two users correct the same word, both corrections stay and the typo is deleted once.',
+  'If two users replace the same word, both new words stay and the old one is deleted once.',
   {
-    text: 'teh cat',
-    a: ['the', cut(3), 4],
-    b: ['The', cut(3), 4],
+    text: 'old cat',
+    a: ['big ', cut(4), 3],
+    b: ['Manx ', cut(4), 3],
     result: [
-      ['the', 7],
-      [3, 'The', 4],
+      ['big ', 8],
+      [4, 'Manx ', 3],
     ],
-    both: 'theThe cat',
+    both: 'big Manx cat',
   },
 );
 

@@ -95,6 +95,15 @@ moves(
   [2, [cut(1), 2], 1],
 );
 
+moves(
+  'moves a cursor by one for an emoji that its own user types',
+  'A cursor that moves by UTF-16 code units skips a character, or leaves the text.',
+  true,
+  [1, [1, '😀', 1], 2],
+  [2, [2, 'a😀🚀'], 5],
+  [2, ['😀', 3], 3],
+);
+
 /** The expected cursor: after the remaining and inserted characters that precede it. */
 const cursorAfter = ({ inserts, removes }: Part, cursor: number, isOwn: boolean): number =>
   inserts.slice(0, isOwn ? cursor + 1 : cursor).flat().length +

@@ -25,15 +25,16 @@ it(
     const hub = s.create('server', Server, { text, broadcast });
     const ann = s.create('ann', Client, { id: 'ann', text, revision: 0, send });
     const bob = s.create('bob', Client, { id: 'bob', text, revision: 0, send });
-    ann.edit([4, 'black ', 8]);
+    ann.edit([4, cut(3), 'dog', 5]);
     bob.edit([11, ' down', 1]);
-    bob.edit([4, cut(3), 'dog', 10]);
+    bob.edit([4, 'black ', 13]);
+    s.say("'dog' and 'black ' are both inserted at 4; 'black ' reaches the server later, so it goes first");
     for (let round = 0; round < 5; round++) {
       for (const submission of outbox.splice(0)) hub.receive(submission);
       for (const change of inboxes.ann.splice(0)) ann.receive(change);
       for (const change of inboxes.bob.splice(0)) bob.receive(change);
     }
-    expect(hub.text).toBe('The dogblack  sat down.');
+    expect(hub.text).toBe('The black dog sat down.');
     expect([ann.text, bob.text]).toEqual([hub.text, hub.text]);
     expect([ann.revision, bob.revision, hub.revision]).toEqual([3, 3, 3]);
   }),

@@ -9,13 +9,13 @@ it(
     const [inverting] = s.spy('invert', invert);
     const [transforming] = s.spy('transform', transform);
     const mine: Operation = [4, 'black', cut(3), 5];
-    const theirs: Operation = [9, ' cat', 4, '!', 1];
+    const theirs: Operation = [9, ' cat', 4, ' down', 1];
     s.say(
-      "'The red sat.' became 'The black sat.' through a local edit, then 'The black cat sat!.' through a remote one",
+      "'The red sat.' became 'The black sat.' through a local edit, then 'The black cat sat down.' through a remote one",
     );
     const [undo] = transforming(inverting(mine, 'The red sat.'), theirs);
-    expect(undo).toEqual([4, 'red', cut(5), 10]);
-    expect(edited('The black cat sat!.', undo)).toBe('The red cat sat!.');
+    expect(undo).toEqual([4, 'red', cut(5), 14]);
+    expect(edited('The black cat sat down.', undo)).toBe('The red cat sat down.');
   }),
 );
 

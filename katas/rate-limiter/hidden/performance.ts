@@ -55,6 +55,27 @@ for (const [name, build] of Object.entries(crowds)) {
   );
 }
 
+const floodSize = 120_000;
+
+for (const [name, build] of Object.entries(crowds)) {
+  it(
+    `still limits a key after a flood of other keys (${name})`,
+    story('With a cap on the number of keys, a client can reset its own limit by inventing keys.', (s) => {
+      s.say('the limit is one request in 120,000 ms; the keys 1 to 120,000 make one each, 1 ms apart');
+      let flooded = build(floodSize);
+      // Unlike a loop, `growth` stops filling a limiter that scans its keys. The tests above report that.
+      growth({
+        sizes: [100, floodSize],
+        build: (size) => (size === floodSize ? (flooded = build(size)) : build(size)),
+        fill: (crowd: KeyStream) => crowd.step(),
+        steps: { nothing: () => undefined },
+      });
+      s.say('key 1 makes a second request');
+      expect(flooded.limiter.take(1).allowed, 'the second request’s `allowed`').toBe(false);
+    }),
+  );
+}
+
 /** A window that is always full: with each ms one request leaves it, and one enters. */
 class FullWindow {
   time = 0;

@@ -96,3 +96,21 @@ it(
     }
   }),
 );
+
+it(
+  'evicts the key 0, the empty string and the keys after them',
+  story('If eviction stops at user 0 or at an empty header, no later key is ever evicted.', (s) => {
+    const openers = [
+      () => openBucket<number | string>(s, rule),
+      () => openWindow<number | string>(s, { limit: 5, perMs: 5_000 }),
+    ];
+    for (const open of openers) {
+      const { limiter, clock } = open();
+      for (const key of [0, '', 'ann']) limiter.take(key, 5);
+      expect(limiter.size).toBe(3);
+      clock.advance(5_000);
+      limiter.take('bob', 5);
+      expect(limiter.size).toBe(1);
+    }
+  }),
+);
