@@ -153,3 +153,30 @@ remembers-10000-ids:
     chat.ts:
       - find: 'if (stored) return stored;'
         put: 'if (stored && this.messages.length - stored.seq < 10_000) return stored;'
+
+at-most-1000-drafts:
+  stage: deduplicate
+  test: retries all of 1,200 unacknowledged drafts
+  belief: No sender has more than 1,000 unacknowledged drafts.
+  edits:
+    chat.ts:
+      - find: this.#unacked.set(draft.id, draft);
+        put: if (this.#unacked.size < 1_000) this.#unacked.set(draft.id, draft);
+
+empty-text-is-a-gap:
+  stage: reorder
+  test: shows a message whose text is empty
+  belief: A message has arrived if there is a text for its number.
+  edits:
+    chat.ts:
+      - find: ready; ready =
+        put: ready?.text; ready =
+
+at-most-1000-buffered:
+  stage: reorder
+  test: buffers 1,200 messages behind one gap
+  belief: A gap is filled before 1,000 more messages arrive.
+  edits:
+    chat.ts:
+      - find: this.#buffer.set(seq, message);
+        put: if (this.#buffer.size < 1_000 || seq === this.#next) this.#buffer.set(seq, message);

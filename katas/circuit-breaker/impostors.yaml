@@ -133,3 +133,25 @@ window-of-32-bits:
     circuit-breaker.ts:
       - find: 'this.#results.filter('
         put: 'this.#results.slice(-32).filter('
+
+retries-a-falsy-result:
+  stage: retry
+  test: does not retry a call that succeeds with an empty result
+  belief: A call has succeeded if it has a result.
+  edits:
+    retry.ts:
+      - find: return await call();
+        put: |-
+          const result = await call();
+          if (result || attempt >= attempts) return result;
+
+window-of-at-most-100:
+  stage: open
+  test: considers all results of a large window
+  belief: The last 100 results are enough for any window.
+  edits:
+    circuit-breaker.ts:
+      - find: const { window, failureRate } = this.#options;
+        put: |-
+          const { failureRate } = this.#options;
+          const window = Math.min(this.#options.window, 100);

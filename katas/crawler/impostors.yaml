@@ -149,3 +149,21 @@ remembers-recent-urls:
     crawler.ts:
       - find: host.seen.has(url)
         put: '[...host.seen].slice(-100).includes(url)'
+
+drops-empty-parameters:
+  stage: deduplicate
+  test: keeps what can distinguish two pages
+  belief: A parameter without a value has no effect.
+  edits:
+    crawler.ts:
+      - find: name.startsWith('utm_')
+        put: name.startsWith('utm_') || !url.searchParams.get(name)
+
+at-most-1000-queued:
+  stage: deduplicate
+  test: follows all 1,200 links of a site map
+  belief: A URL that does not fit in the queue will be found again.
+  edits:
+    crawler.ts:
+      - find: host.queue.push(url);
+        put: if (host.queue.length < 1_000) host.queue.push(url);

@@ -146,3 +146,12 @@ fixed-distance:
     dispatch.ts:
       - find: 'this.#maxDistance = maxDistance;'
         put: 'this.#maxDistance = 500;'
+
+at-most-1000-in-a-cell:
+  stage: grid
+  test: lists all of 1,200 drivers in one cell
+  belief: A search never needs more than 1,000 drivers from one cell.
+  edits:
+    dispatch.ts:
+      - find: drivers.set(id,
+        put: if (drivers.size < 1_000) drivers.set(id,

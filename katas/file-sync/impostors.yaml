@@ -116,3 +116,21 @@ deletes-by-prefix:
     sync.ts:
       - find: 'if (theirs === old) merged.delete(path);'
         put: 'if (theirs === old) for (const key of merged.keys()) if (key.startsWith(path)) merged.delete(key);'
+
+copy-replaces-an-empty-file:
+  stage: conflicts
+  test: does not replace an empty file with a conflicted copy
+  belief: A path is free if it has no content.
+  edits:
+    sync.ts:
+      - find: merged.has(copy)
+        put: copy === path || merged.get(copy)
+
+checks-1000-chunks:
+  stage: deduplicate
+  test: uploads all of 1,200 new chunks
+  belief: One batch of 1,000 hashes covers any file.
+  edits:
+    sync.ts:
+      - find: store.missing(hashes)
+        put: store.missing(hashes.slice(0, 1_000))

@@ -566,3 +566,12 @@ clears-storage-at-a-restart:
           env.storage.set('end', undefined);
           env.storage.set('end', end);
           env.storage.sync();
+
+at-most-256-machines:
+  stage: leases
+  test: leases every one of 300 numbers before it reuses one
+  belief: A machine number fits in a byte.
+  edits:
+    lease.ts:
+      - find: Array<number>(machines)
+        put: Array<number>(Math.min(machines, 256))

@@ -149,3 +149,21 @@ reads-seven-levels:
     lsm-store.ts:
       - find: of this.#levels.flat())
         put: of this.#levels.slice(0, 7).flat())
+
+scans-1000-keys:
+  stage: read
+  test: scans a range of 1,200 keys
+  belief: No caller needs more than 1,000 pairs.
+  edits:
+    lsm-store.ts:
+      - find: key < to)
+        put: key < to).slice(0, 1_000)
+
+empty-end-is-unbounded:
+  stage: read
+  test: finds no key before the empty string
+  belief: An empty bound is no bound.
+  edits:
+    lsm-store.ts:
+      - find: from <= key && key < to
+        put: from <= key && (!to || key < to)

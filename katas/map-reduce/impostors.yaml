@@ -145,3 +145,39 @@ sorts-splits-as-text:
     map-reduce.ts:
       - find: 'outputs.map((output) => output[partition] ?? [])'
         put: '[...outputs.keys()].sort().map((split) => outputs[split]?.[partition] ?? [])'
+
+skips-empty-lines:
+  stage: partitions
+  test: keeps empty lines and values of 0
+  belief: An empty line has nothing to map.
+  edits:
+    map-reduce.ts:
+      - find: split.flatMap(
+        put: split.filter(Boolean).flatMap(
+
+skips-falsy-values:
+  stage: partitions
+  test: keeps empty lines and values of 0
+  belief: A value of 0 adds nothing to a result.
+  edits:
+    map-reduce.ts:
+      - find: inputs.flat()
+        put: inputs.flat().filter(([, value]) => value)
+
+at-most-1000-values:
+  stage: partitions
+  test: combines and reduces 1,200 values of one key
+  belief: No key has more than 1,000 values.
+  edits:
+    map-reduce.ts:
+      - find: fold(key, values)
+        put: fold(key, values.slice(0, 1_000))
+
+skips-falsy-results:
+  stage: workers
+  test: keeps an empty key and a result of 0
+  belief: A key whose result is 0 has no result.
+  edits:
+    map-reduce.ts:
+      - find: results.flat()
+        put: results.flat().filter(([, result]) => result)

@@ -905,3 +905,12 @@ rebuilds-after-many-deletions:
           this.#nodes.clear();
           this.#root.after.length = 0;
           this.insert(0, text);
+
+vector-of-100-replicas:
+  stage: forget
+  test: spreads the removal of values from 150 replicas
+  belief: Truncating the version vector is a harmless bound on the state.
+  edits:
+    live-edits.ts:
+      - find: 'seen: [...this.#seen]'
+        put: 'seen: [...this.#seen].slice(0, 100)'

@@ -326,3 +326,32 @@ keeps-100-commits:
     mvcc-store.ts:
       - find: oldest?.snapshot ?? lastCommit
         put: Math.max(oldest?.snapshot ?? lastCommit, lastCommit - 100)
+
+collects-empty-values:
+  stage: collect
+  test: treats an empty key or value like any other
+  belief: A version without content is a tombstone.
+  edits:
+    mvcc-store.ts:
+      - find: visible?.value === null
+        put: visible && !visible.value
+
+empty-key-stops-collection:
+  stage: collect
+  test: treats an empty key or value like any other
+  belief: A falsy key marks the end of the table.
+  edits:
+    mvcc-store.ts:
+      - find: of table.keys()) {
+        put: |-
+          of table.keys()) {
+            if (!key) break;
+
+validates-1000-reads:
+  stage: serializable
+  test: prevents write skew on the first and the last of 1,200 reads
+  belief: A cap on the read set is a harmless bound on memory.
+  edits:
+    mvcc-store.ts:
+      - find: this.#readKeys.add(key);
+        put: if (this.#readKeys.size < 1_000) this.#readKeys.add(key);

@@ -116,3 +116,12 @@ merge-divides-first:
     percentiles.ts:
       - find: rankOf(p, sum(merged))
         put: Math.ceil((p / 100) * sum(merged))
+
+last-1000-latencies:
+  stage: percentile
+  test: tells the p99.9 from the p99 and the maximum
+  belief: The latest 1,000 requests represent all of them.
+  edits:
+    percentiles.ts:
+      - find: latencies.toSorted
+        put: latencies.slice(-1_000).toSorted

@@ -856,3 +856,12 @@ only-latin-accents:
     words.ts:
       - find: '/[\u0300-\u036f]/g'
         put: '/(?<=[a-z])[\u0300-\u036f]+/g'
+
+scores-1000-matches:
+  stage: rank
+  test: ranks all of 1,200 matches
+  belief: The best hits are among the first 1,000 matches.
+  edits:
+    index-of-texts.ts:
+      - find: return [...matches]
+        put: return [...matches].slice(0, 1_000)

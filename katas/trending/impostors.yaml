@@ -128,3 +128,12 @@ counts-in-16-bits:
     trending.ts:
       - find: '(row[column] ?? 0) + 1'
         put: '((row[column] ?? 0) + 1) & 0xffff'
+
+at-most-10000-terms:
+  stage: window
+  test: counts every one of 12,000 terms in a bucket
+  belief: Ignoring new terms is a harmless bound on memory.
+  edits:
+    trending.ts:
+      - find: bucket?.set(term
+        put: if (bucket && (bucket.size < 10_000 || bucket.has(term))) bucket.set(term

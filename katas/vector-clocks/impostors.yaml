@@ -162,3 +162,14 @@ caps-siblings:
     clocks.ts:
       - find: return kept;
         put: return kept.slice(-10);
+
+stops-at-a-zero:
+  stage: vector
+  test: merges a vector that includes zeros
+  belief: A falsy count marks the end of the entries.
+  edits:
+    clocks.ts:
+      - find: of Object.entries(sent)) {
+        put: |-
+          of Object.entries(sent)) {
+            if (!count) break;

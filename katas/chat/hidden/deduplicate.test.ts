@@ -149,3 +149,21 @@ it(
     },
   ),
 );
+
+it(
+  'retries all of 1,200 unacknowledged drafts',
+  story('A sender that drops drafts during a long outage loses messages without telling its user.', (s) => {
+    let count = 0;
+    const posted = new Set<string>();
+    const sender = new Sender({
+      from: 'ann',
+      newId: () => `c${++count}`,
+      post: ({ id }) => void posted.add(id),
+    });
+    s.say('ann sends 1,200 messages, gets no ack, and retries');
+    for (let i = 0; i < 1_200; i++) sender.send('hi');
+    posted.clear();
+    sender.retry();
+    expect(posted.size, 'the number of drafts posted by the retry').toBe(1_200);
+  }),
+);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { fc, property, story } from 'lockstep/kit';
+import { Receiver } from './chat';
 import { openPhone, range } from './phone';
 
 // Every push also checks what has been shown and fetched so far.
@@ -82,4 +83,29 @@ it(
       expect(phone.shown()).toEqual(range(1, 12));
     },
   ),
+);
+
+it(
+  'shows a message whose text is empty',
+  story('A photo without a caption is not a gap, and must not hold back later messages.', (s) => {
+    const shown: number[] = [];
+    const receiver = s.watch(
+      'receiver',
+      new Receiver({ show: ({ seq }) => void shown.push(seq), fetch: () => {} }),
+    );
+    for (const seq of [2, 3, 1]) receiver.onMessage({ from: 'ann', id: `c${seq}`, text: '', seq });
+    expect(shown, 'the messages shown').toEqual([1, 2, 3]);
+  }),
+);
+
+it(
+  'buffers 1,200 messages behind one gap',
+  story('A message that is dropped from the buffer becomes a new gap.', (s) => {
+    const shown: number[] = [];
+    const receiver = new Receiver({ show: ({ seq }) => void shown.push(seq), fetch: () => {} });
+    s.say('messages 2 to 1,201 arrive, and then message 1');
+    for (const seq of [...range(2, 1_201), 1])
+      receiver.onMessage({ from: 'ann', id: `c${seq}`, text: 'ok', seq });
+    expect(shown.length, 'the number of messages shown').toBe(1_201);
+  }),
 );

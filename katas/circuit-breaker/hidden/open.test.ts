@@ -39,8 +39,8 @@ it(
   story(
     'Busy services use a window of 100 calls or more, so that a short burst of errors does not cut them off.',
     (s) => {
-      const { run, expectState } = setUp(s, 100, 0.5);
-      run(...Array<boolean>(49).fill(false), ...Array<boolean>(50).fill(true));
+      const { run, expectState } = setUp(s, 300, 0.5);
+      run(...Array<boolean>(149).fill(false), ...Array<boolean>(150).fill(true));
       expectState('closed');
       run(false);
       expectState('open');

@@ -114,3 +114,27 @@ it(
     expect((await client(s, { statuses: [404] })()).calls, 'calls').toBe(1);
   }),
 );
+
+it(
+  'does not retry a call that succeeds with an empty result',
+  story(
+    'A charge that returns nothing has still succeeded. A retry would charge the customer twice.',
+    async (s) => {
+      const time = virtualTime();
+      const options = {
+        attempts: 3,
+        baseMs: 100,
+        capMs: 300,
+        isTransient: () => true,
+        random: () => 0.5,
+        sleep: time.wait,
+      };
+      for (const result of [0, '', false, undefined]) {
+        const [call, calls] = s.spy('call', () => Promise.resolve(result));
+        const returned = await time.finish(retry(call, options));
+        expect(calls.length, 'the number of calls').toBe(1);
+        expect(returned, 'the result of retry').toBe(result);
+      }
+    },
+  ),
+);

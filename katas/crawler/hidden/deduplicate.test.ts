@@ -34,6 +34,7 @@ it(
   story('If two different pages get the same URL, one of them is never crawled.', (s) =>
     expectForms(s, {
       '/Cups/?Q=Red': `${shop}Cups/?Q=Red`,
+      '/?page=0&sale=': `${shop}?page=0&sale=`,
       '/?tag=b&tag=a': `${shop}?tag=b&tag=a`,
       '/?no_utm_x=1&q=utm_source&utmost=1': `${shop}?no_utm_x=1&q=utm_source&utmost=1`,
       '//www.shop.example:8443/index.html': 'https://www.shop.example:8443/index.html',
@@ -119,4 +120,13 @@ it(
       expect(requested, 'the URLs requested').toEqual(urls.toSorted());
     },
   ),
+);
+
+it(
+  'follows all 1,200 links of a site map',
+  story('A queue that drops URLs when it is long leaves pages out of the crawl.', async (s) => {
+    const links = Array.from({ length: 1_200 }, (_, page) => `/${page}`);
+    const { crawled } = await run(s, [shop], { [shop]: { links } }, { maxUrlsPerHost: 2_000 }, 1_210);
+    expect(crawled.length, 'the number of pages crawled').toBe(1_201);
+  }),
 );

@@ -130,3 +130,13 @@ it(
     },
   ),
 );
+
+it(
+  'lists all of 1,200 drivers in one cell',
+  story('At an airport, a driver who is left out of a crowded cell never gets a ride.', (s) => {
+    const grid = new Grid(100);
+    s.say('1,200 drivers report positions in the cell at column 0, row 0');
+    for (let i = 0; i < 1_200; i++) grid.update(`driver${i}`, { x: i % 100, y: 50 });
+    expect(listed(grid, 0, 0).length, 'the number of drivers in the cell').toBe(1_200);
+  }),
+);

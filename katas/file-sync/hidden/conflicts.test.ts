@@ -167,3 +167,14 @@ it(
     },
   ),
 );
+
+it(
+  'does not replace an empty file with a conflicted copy',
+  story('A path is taken even if its file is empty.', (s) => {
+    const local = { plan: 'mine' };
+    const remote = { plan: 'theirs' };
+    const [copy = ''] = expectFolder(merge(s, {}, local, remote), remote, local);
+    const withEmptyFile = { ...remote, [copy]: '' };
+    expectFolder(merge(s, {}, local, withEmptyFile), withEmptyFile, local);
+  }),
+);

@@ -107,3 +107,14 @@ it(
     },
   ),
 );
+
+it(
+  'uploads all of 1,200 new chunks',
+  story('If only the first chunks are checked, other devices cannot rebuild a large file.', (s) => {
+    const chunks = Array.from({ length: 1_200 }, (_, index) => `slide ${index}`);
+    const stored = new Set<string>();
+    s.say('upload 1,200 different chunks to an empty store');
+    upload(chunks, { missing: (hashes) => [...hashes], put: (_hash, chunk) => void stored.add(chunk) });
+    expect(stored.size, 'the number of chunks uploaded').toBe(1_200);
+  }),
+);

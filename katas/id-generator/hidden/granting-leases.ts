@@ -108,3 +108,12 @@ it(
     expectNoOverlap([...leases, last]);
   }),
 );
+
+it(
+  'leases every one of 300 numbers before it reuses one',
+  story('A machine must not wait for a lease to end while another number is free.', async (s) => {
+    const { time, get, leases } = createLeaseStore(s, { machines: 300, forMs: 3_600_000 });
+    for (let i = 0; i < 300; i++) await time.finish(get(`m${i}`));
+    expect(new Set(leases.map(({ machine }) => machine)).size, 'different numbers').toBe(300);
+  }),
+);

@@ -128,3 +128,21 @@ it(
     ([memtableSize, steps], s) => compareWithMap(open(s, memtableSize).store, steps),
   ),
 );
+
+it(
+  'scans a range of 1,200 keys',
+  story('The caller cannot tell a truncated scan from a complete one.', (s) => {
+    const { store } = open(s, 500);
+    for (let i = 0; i < 1_200; i++) store.put(`parcel${i}`, 'sent');
+    expect(store.scan('a', 'z').length, 'the number of pairs').toBe(1_200);
+  }),
+);
+
+it(
+  'finds no key before the empty string',
+  story('The empty string is the smallest key. As the end of a range, it does not mean “no limit”.', (s) => {
+    const { store, write } = open(s, 2);
+    write('a=1 b=1 c=1');
+    expect(store.scan('', '')).toEqual([]);
+  }),
+);

@@ -24,3 +24,10 @@ export const partitionOf = (key: string, partitions: number): number =>
   (new TextEncoder().encode(key).reduce((state, byte) => Math.imul(state ^ byte, 0x01000193), 0x811c9dc5) >>>
     0) %
   partitions;
+
+/** Adds up the lengths of equal lines, so an empty line gives the pair ['', 0]. */
+export const lineLengths: Job<number, number> = {
+  map: (line) => [[line, line.length]],
+  reduce: sum,
+  combine: sum,
+};

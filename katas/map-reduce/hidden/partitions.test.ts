@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fc, property, story, type Story } from 'lockstep/kit';
 import type { Job } from './job';
-import { collect, partitionOf, sorted, wordCount } from './jobs';
+import { collect, lineLengths, partitionOf, sorted, wordCount } from './jobs';
 import { mapTask, reduceTask } from './map-reduce';
 
 const map = <V, R>(s: Story, job: Job<V, R>, split: string[], partitions: number) =>
@@ -90,4 +90,26 @@ it(
       }
     },
   ),
+);
+
+it(
+  'keeps empty lines and values of 0',
+  story('Only the job knows what its data means. A balance of 0 is not a missing account.', (s) => {
+    const [reduce] = s.spy('reduceTask', reduceTask<number, number>);
+    s.say('map emits each line with its length; combine and reduce add up the lengths');
+    expect(map(s, lineLengths, [''], 1), 'the partitions').toEqual([[['', 0]]]);
+    expect(reduce(lineLengths, [[['a', 0]]])).toEqual([['a', 0]]);
+  }),
+);
+
+it(
+  'combines and reduces 1,200 values of one key',
+  story('A cap on the values of a key makes the most common words look rare.', (s) => {
+    const split = Array.from({ length: 1_200 }, () => 'the');
+    s.say('count a word that occurs 1,200 times: first in one split, then once in each of 1,200 splits');
+    expect(mapTask(wordCount, split, 1), 'the output of mapTask').toEqual([[['the', 1_200]]]);
+    expect(reduceTask(wordCount, split.map(wordCount.map)), 'the output of reduceTask').toEqual([
+      ['the', 1_200],
+    ]);
+  }),
 );

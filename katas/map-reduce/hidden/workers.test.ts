@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { fc, property, story, virtualTime } from 'lockstep/kit';
+import { fc, property, story, virtualTime, type Story } from 'lockstep/kit';
 import { verify, type Fate, type Plan } from './cluster';
-import type { TaskWorker } from './job';
-import { wordCount } from './jobs';
+import type { Job, TaskWorker } from './job';
+import { lineLengths, wordCount } from './jobs';
 import { mapTask, reduceTask, runJob } from './map-reduce';
 
 /** Declares a test that verifies one job, with two partitions. */
@@ -13,16 +13,22 @@ const scenario = (title: string, { why, plan }: { why: string; plan: Omit<Plan, 
   );
 const crash = (crashAfter: number): Fate => ({ crashAfter });
 
+/** Returns a function that runs the job on two reliable workers. */
+function openCluster(s: Story, job: Job<number, number>) {
+  const time = virtualTime();
+  const worker = (): TaskWorker => ({
+    map: (...args) => time.wait(10).then(() => mapTask(...args)),
+    reduce: (...args) => time.wait(10).then(() => reduceTask(...args)),
+  });
+  const cluster = { workers: [worker(), worker()], partitions: 5, backupAfterMs: 100, sleep: time.wait };
+  const [run] = s.spy('runJob', (splits: string[][]) => time.finish(runJob(job, splits, cluster)));
+  return run;
+}
+
 it(
   'counts words on a cluster',
   story('A cluster must give the same result as one process, even for an empty input.', async (s) => {
-    const time = virtualTime();
-    const worker = (): TaskWorker => ({
-      map: (...args) => time.wait(10).then(() => mapTask(...args)),
-      reduce: (...args) => time.wait(10).then(() => reduceTask(...args)),
-    });
-    const cluster = { workers: [worker(), worker()], partitions: 5, backupAfterMs: 100, sleep: time.wait };
-    const [run] = s.spy('runJob', (splits: string[][]) => time.finish(runJob(wordCount, splits, cluster)));
+    const run = openCluster(s, wordCount);
     expect(Object.fromEntries(await run([['a b'], ['a b'], [], ['a']]))).toEqual({ a: 3, b: 2 });
     expect(await run([])).toEqual(new Map());
   }),
@@ -120,4 +126,13 @@ it(
     { why: 'On a large cluster, failures overlap.', seed: 3, runs: 80, of: plans.filter(canEnd) },
     (plan, s) => verify(s, plan),
   ),
+);
+
+it(
+  'keeps an empty key and a result of 0',
+  story('The coordinator collects whatever the job returns.', async (s) => {
+    const run = openCluster(s, lineLengths);
+    s.say('map emits each line with its length; combine and reduce add up the lengths');
+    expect(Object.fromEntries(await run([['', 'ab']])), 'the results of the job').toEqual({ '': 0, ab: 2 });
+  }),
 );

@@ -160,3 +160,21 @@ it(
     },
   ),
 );
+
+it(
+  'spreads the removal of values from 150 replicas',
+  story('If the version vector drops a replica, the values that this replica added come back.', (s) => {
+    const ann = new SharedSet('ann');
+    const bob = new SharedSet('bob');
+    s.say('150 guests add one value each; ann and bob merge their states, and ann removes every value');
+    for (let number = 1; number <= 150; number++) {
+      const guest = new SharedSet(`guest${number}`);
+      guest.add(`item ${number}`);
+      for (const replica of [ann, bob]) replica.merge(sent(guest.state()));
+      ann.remove(`item ${number}`);
+    }
+    s.say('bob merges ann’s state');
+    bob.merge(sent(ann.state()));
+    expect(bob.values(), 'bob’s values').toEqual([]);
+  }),
+);

@@ -103,3 +103,11 @@ it(
     }
   }),
 );
+
+it(
+  'treats an empty key or value like any other',
+  schedule(
+    'An empty value is not a tombstone, and an empty key is not the end of the table.',
+    "T1 put '' 30, T1 put a '', T1 commit, T2 put '' 31, T2 commit, collect, T3 get a, T3 get ''",
+  ),
+);

@@ -1,7 +1,7 @@
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { story } from 'lockstep/kit';
 import { histories } from './histories';
-import { expectTransactionsReleased } from './open';
+import { expectTransactionsReleased, open } from './open';
 import { schedule } from './schedule';
 
 const serializable = (why: string, script: string) => schedule(why, script, 'serializable');
@@ -126,4 +126,22 @@ it(
     'By code unit, Y and Z lie between B and a. A validation in alphabetical order misses both inserts.',
     'T1 scan B a, T2 scan B a, T1 put Y 30, T2 put Z 40, T1 commit, T2 commit',
   ),
+);
+
+it(
+  'prevents write skew on the first and the last of 1,200 reads',
+  story('A read that is left out of a large read set is never validated.', (s) => {
+    for (const seat of ['seat1', 'seat1200']) {
+      const { store, begin } = open(s, 'serializable');
+      const audit = store.begin();
+      s.say('this transaction, the audit, reads seat1 to seat1200 and writes total');
+      for (let number = 1; number <= 1_200; number++) audit.get(`seat${number}`);
+      audit.put('total', '0');
+      const booking = begin('booking');
+      booking.get('total');
+      booking.put(seat, 'ann');
+      expect(booking.commit()).toBe(true);
+      expect(audit.commit(), 'the result of the audit’s commit').toBe(false);
+    }
+  }),
 );

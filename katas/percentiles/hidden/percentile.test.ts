@@ -65,6 +65,7 @@ it(
       s.say('1,500 requests took 1, 2, 3, … 1,500 ms');
       const latencies = Array.from({ length: 1_500 }, (_, index) => index + 1);
       expect(percentile(latencies, 99.9)).toBe(1_499);
+      expect(percentile(latencies, 99)).toBe(1_485);
     },
   ),
 );

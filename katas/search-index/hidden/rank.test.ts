@@ -178,3 +178,15 @@ it(
     expect({ words, phrase }).toEqual({ words: 'flat', phrase: 'flat' });
   }),
 );
+
+it(
+  'ranks all of 1,200 matches',
+  story('If only some of the matches are scored, the best page for a common word can be missed.', (s) => {
+    const index = new Index();
+    s.say("add 1,199 pages with the text 'gift card', and then the page 'best' with 'card card'");
+    for (let page = 1; page < 1_200; page++) index.add(`page${page}`, 'gift card');
+    index.add('best', 'card card');
+    expect(ids(index, 'card', 1), 'the best hit for card').toEqual(['best']);
+    expect(ids(index, 'card', 2_000).length, 'the number of hits with k = 2,000').toBe(1_200);
+  }),
+);

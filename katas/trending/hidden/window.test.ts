@@ -117,3 +117,15 @@ it(
     },
   ),
 );
+
+it(
+  'counts every one of 12,000 terms in a bucket',
+  story('Most terms occur only once. They must not crowd out a term that is about to trend.', (s) => {
+    const counter = new WindowCounter(maps(3), 1000, () => 0);
+    const terms = Array.from({ length: 12_000 }, (_, index) => `term${index}`);
+    s.say('at 0 ms, add 12,000 different terms once each');
+    for (const term of terms) counter.add(term);
+    const counted = terms.filter((term) => counter.count(term) === 1);
+    expect(counted.length, 'the number of terms with a count of 1').toBe(12_000);
+  }),
+);

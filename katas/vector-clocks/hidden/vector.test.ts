@@ -116,3 +116,12 @@ it(
     expect(withoutZeros(clock.tick())).toEqual({ ...sent, b: 2 });
   }),
 );
+
+it(
+  'merges a vector that includes zeros',
+  story('Another node may list a peer that it has not heard from. Its other entries still count.', (s) => {
+    const clock = s.create('b', VectorClock, 'b');
+    clock.receive({ a: 1 });
+    expect(withoutZeros(clock.receive({ a: 0, b: 0, c: 2 }))).toEqual({ a: 1, b: 2, c: 2 });
+  }),
+);
