@@ -6,6 +6,7 @@ import { plural } from '../../domain/text.ts';
 import type { RunEvent } from '../core/events.ts';
 import { grade } from '../core/grade.ts';
 import type { Runtime, StageSuite } from '../core/runtime.ts';
+import { isAboutGrowingData } from '../engine/failures/unbounded-growth.ts';
 import { instrument } from './javascript/instrument.ts';
 import { refusals, type RawRecording, type StepsJob, type StepsResult } from './job.ts';
 import { handlerOf, openingStep } from './opening.ts';
@@ -46,7 +47,7 @@ export async function recordSteps(
   const job = {
     handler,
     call,
-    isOverflow: isOverflow(failure),
+    isOverflow: failure.kind === 'crash' || isAboutGrowingData(failure.advice),
     patienceMs: mayHang(failure) ? patience : undefined,
   };
 
@@ -79,18 +80,15 @@ export const instrumenting = (runtime: Runtime): Runtime => ({
   },
 });
 
-/** The errors of the JavaScript engines, and of Python, for data that has grown too large. */
-const isOverflow = ({ message }: Failure): boolean =>
-  /invalid (?:array|string) length|maximum size exceeded|size overflow|out of memory|MemoryError/i.test(
-    message,
-  );
-
 /** A test that hangs while it shrinks a case keeps the failure that it had found. */
 const wasShrinking = ({ story }: Failure): boolean =>
   /Shrinking has not finished|before shrinking/.test(story?.[0] ?? '');
 
 const mayHang = (failure: Failure): boolean =>
-  failure.kind === 'timeout' || failure.kind === 'crash' || isOverflow(failure) || wasShrinking(failure);
+  failure.kind === 'timeout' ||
+  failure.kind === 'crash' ||
+  isAboutGrowingData(failure.advice) ||
+  wasShrinking(failure);
 
 async function run(
   { test, failure, files, suites, hiddenSuites, limits, seed }: StepsRequest,

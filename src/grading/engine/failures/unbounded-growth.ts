@@ -33,3 +33,6 @@ export function growthAdvice(name = '', message = ''): string | undefined {
   const line = `${name}: ${message}`;
   return explanations.find(([error]) => error.test(line))?.[1];
 }
+
+/** Whether `advice` is about data that grew too large, as opposed to the call stack. */
+export const isAboutGrowingData = (advice = ''): boolean => advice.endsWith(loopCauses);
