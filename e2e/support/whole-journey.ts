@@ -64,6 +64,8 @@ export async function wholeJourney(tab: JourneyPage, host: ChangingHost, solve: 
   await solve(`export const mine: number = 'text';\n${wrong}`);
   await expectText(tab, '.verdict', '1 of 5 stages passed');
   await expectText(tab, '.save-state', 'Saved');
+  await scrollAndClick(tab, '.failure-tools button');
+  await expectText(tab, '#dialog-stepper', 'is about to run');
   await untilCached(tab, 'ts.worker');
 
   host.unreachable = everything;
