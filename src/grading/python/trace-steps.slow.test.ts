@@ -51,6 +51,8 @@ def fresh():
     watched = weakref.ref(made[0])
     made = None
     return watched() is None
+def search():
+    doubles, middle = list(range(0, 600, 2)), 150
 def numbers():
     yield 1
     print("between")
@@ -72,7 +74,7 @@ const files = {
   'test_subject.py': 'from subject import recover\ndef test_recovers(): assert recover() == "other"\n',
 };
 const hidden = suiteOf('subject', {
-  all: `py.look(); py.values(() => 1, { a: 1 }, new WeakMap()); py.fresh(); py.numbers();
+  all: `py.look(); py.values(() => 1, { a: 1 }, new WeakMap()); py.fresh(); py.search(); py.numbers();
     await Promise.all([py.wait('a'), py.wait('b')]);
     expect(py.recurse).toThrow(); py.fail();`,
   endless: 'py.spin()',
@@ -178,4 +180,14 @@ it('ends with the last turns of a loop that stays on one line', async () => {
   expect(isStopped).toBe(true);
   expect(steps.at(-1)?.stack[0]?.line).toBe(source.trimEnd().split('\n').length);
   expect(last).toBe(before + 1);
+});
+
+it('records a long list’s last item, and one whose index is in a variable', async () => {
+  const { steps } = await callOf('search');
+  const [doubles] = Object.values(steps.at(-1)?.objects ?? {});
+  expect(doubles?.entries.slice(-3)).toEqual([
+    ['49', '98'],
+    ['150', '300'],
+    ['299', '598'],
+  ]);
 });

@@ -1,7 +1,7 @@
 import type { Entry, ObjectState, Value } from '../../../domain/steps/recording.ts';
 import { truncate } from '../../../domain/text.ts';
 import { snapshotLimits } from '../language.ts';
-import { inspect, type Contents, type Member } from './inspect.ts';
+import { inspect, itemOf, type Contents, type Member } from './inspect.ts';
 
 /** An object keeps its reference for the whole run. */
 const refs = new WeakMap<object, number>();
@@ -16,8 +16,15 @@ function refOf(object: object): number {
 /** The objects of one snapshot. They are read breadth first, so the limit drops those furthest from a variable. */
 export class Heap {
   readonly #found = new Map<unknown, Contents>();
+  /** The integers in variables, which may be indices. */
+  readonly #indices = new Set<number>();
 
   add(value: unknown): Value {
+    if (Number.isInteger(value)) this.#indices.add(value as number);
+    return this.#valueOf(value);
+  }
+
+  #valueOf(value: unknown): Value {
     if (!this.#found.has(value)) {
       const contents = inspect(value);
       if (typeof contents === 'string') return contents;
@@ -31,14 +38,23 @@ export class Heap {
   read(): Record<number, ObjectState> {
     const objects: Record<number, ObjectState> = {};
     for (const [object, { kind, name, members, size }] of this.#found) {
-      const entries = members.map((member) => this.#entryOf(member));
+      const further = kind === 'array' ? this.#furtherItems(object as object, size) : [];
+      const entries = [...members, ...further].map((member) => this.#entryOf(member));
       objects[refOf(object as object)] = { kind, name, entries, omitted: size - entries.length || undefined };
     }
     return objects;
   }
 
+  /** The items beyond the limit that matter most: the last, and those whose index is in a variable. */
+  #furtherItems(array: object, length: number): Member[] {
+    const candidates = new Set([...this.#indices, length - 1]);
+    const indices = [...candidates].filter((index) => index >= snapshotLimits.entries && index < length);
+    indices.sort((one, other) => one - other);
+    return indices.map((index) => [String(index), itemOf(array, index)]);
+  }
+
   #entryOf([key, value]: Member): Entry {
-    return [typeof key === 'string' ? key : this.add(key.value), this.add(value)];
+    return [typeof key === 'string' ? key : this.#valueOf(key.value), this.#valueOf(value)];
   }
 }
 

@@ -46,6 +46,9 @@ export function inspect(value: unknown): Contents | string {
   return guarded(() => inspectObject(value as object), 'Proxy {…}');
 }
 
+export const itemOf = (array: object, index: number): unknown =>
+  guarded(() => ownValue(array, index), undefined);
+
 /** Empty for anything but an instance of a class. */
 export const classNameOf = (value: unknown): string =>
   typeof value === 'object' && value !== null ? guarded(() => nameOf(classOf(value)), '') : '';

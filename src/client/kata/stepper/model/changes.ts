@@ -86,11 +86,18 @@ function compareObjects(before: ObjectState, after: ObjectState): Difference[] {
   return compareByKey(old, current);
 }
 
+/** An entry that seems new may have been among the omitted ones, and an array's item that seems gone may now be. */
+function isCertain({ old, current }: Difference, before: ObjectState, after: ObjectState): boolean {
+  if (!old) return !before.omitted;
+  return current !== undefined || after.kind !== 'array' || !after.omitted;
+}
+
 const sizeOf = ({ entries, omitted = 0 }: ObjectState): number => entries.length + omitted;
 
 /** The changes of a collection that no entry shows: of its order, or of the size of its unrecorded part. */
 function shapeChanges(path: string, before: ObjectState, after: ObjectState): Change[] {
-  if (before.omitted !== after.omitted)
+  const isPartial = Boolean(before.omitted) || Boolean(after.omitted);
+  if (isPartial && sizeOf(before) !== sizeOf(after))
     return [{ path: `size of ${path}`, before: String(sizeOf(before)), after: String(sizeOf(after)) }];
   const last = after.entries.at(-1);
   if (!last || after.kind === 'array' || after.kind === 'object') return [];
@@ -121,8 +128,7 @@ export function changesAt(now: Moment): Changes {
     const after = now.heap(ref);
     if (!before || !after || before === after) continue;
     const path = linkedName(now, ref) ?? shortestPath;
-    // An entry that seems new may have been among the omitted ones.
-    const found = compareObjects(before, after).filter(({ old }) => old || !before.omitted);
+    const found = compareObjects(before, after).filter((each) => isCertain(each, before, after));
     differences.push(...found);
     const was = previewObject(earlier, before, smallCollection);
     const is = previewObject(now, after, smallCollection);

@@ -162,6 +162,16 @@ describe('changes', () => {
     ]);
   });
 
+  it('sees no change when other items of a long array are recorded', () => {
+    const before = {
+      ...object('Array', { 0: '1', 75: '2', 150: '3' }),
+      kind: 'array',
+      omitted: 297,
+    } as const;
+    const after = { ...object('Array', { 0: '1', 225: '4' }), kind: 'array', omitted: 298 } as const;
+    expect(changesOf(before, after)).toEqual([]);
+  });
+
   it('notices a key that moves to the end of a map', () => {
     const map = (keys: string[]): ObjectState => ({
       kind: 'map',

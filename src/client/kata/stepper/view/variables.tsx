@@ -139,7 +139,7 @@ const maxUnfolded = 20;
 
 function Entries({ tree, state, path, opensIfSmall }: RowProps & { state: ObjectState }) {
   const { moment, changes, expanded, setExpanded } = tree;
-  const { entries, omitted } = state;
+  const { entries, omitted = 0 } = state;
   const restPath = `${path}…`;
   const showsAll = entries.length <= maxUnfolded || expanded.has(restPath);
   const values = moment.frame.variables.map(([, value]) => value);
@@ -167,7 +167,11 @@ function Entries({ tree, state, path, opensIfSmall }: RowProps & { state: Object
           </Fragment>
         );
       })}
-      {Boolean(omitted) && <li class="soft">… {omitted} more, not recorded</li>}
+      {omitted > 0 && (
+        <li class="soft">
+          {omitted} of {omitted + entries.length} not recorded
+        </li>
+      )}
     </ul>
   );
 }

@@ -52,9 +52,16 @@ class Heap:
 
     def __init__(self) -> None:
         self._references: dict[int, Value] = {}
-        self._unread: deque[tuple[int, Contents]] = deque()
+        self._unread: deque[tuple[int, object, Contents]] = deque()
+        self._indices: set[int] = set()
+        """The integers in variables, which may be indices."""
 
     def value(self, value: object) -> Value:
+        if type(value) is int:
+            self._indices.add(value)
+        return self._value(value)
+
+    def _value(self, value: object) -> Value:
         # Most values are these, and every step reads them all.
         if value is None or (type(value) is str and len(value) <= limits["text"]):
             return repr(value)
@@ -67,26 +74,34 @@ class Heap:
             return text_of(value, 0)
         number = identities.number_of(value)
         reference = self._references[id(value)] = {"ref": number}
-        self._unread.append((number, contents))
+        self._unread.append((number, value, contents))
         return reference
 
     def objects(self) -> dict[int, object]:
         """Everything that the values so far lead to, by its number."""
         states = {}
         while self._unread:
-            number, contents = self._unread.popleft()
-            states[number] = self._state(contents)
+            number, value, contents = self._unread.popleft()
+            states[number] = self._state(value, contents)
         return states
 
-    def _state(self, contents: Contents) -> object:
+    def _state(self, value: object, contents: Contents) -> object:
         kind, name, fields, items, size = contents
         most = limits["entries"]
         entries: list[tuple[Value, Value]] = []
         for key, item in islice(fields.items(), most):
-            entries.append((key, self.value(item)))
+            entries.append((key, self._value(item)))
         for key, item in islice(items, most - len(entries)):
-            entries.append((self.value(key) if kind == "map" else key, self.value(item)))
+            entries.append((self._value(key) if kind == "map" else key, self._value(item)))
+        if type(value) is list:
+            entries.extend(self._further_items(value))
         state: dict[str, object] = {"kind": kind, "name": name, "entries": entries}
         if omitted := len(fields) + size - len(entries):
             state["omitted"] = omitted
         return state
+
+    def _further_items(self, items: list[object]) -> list[tuple[Value, Value]]:
+        """The items beyond the limit that matter most: the last, and those whose index is in a variable."""
+        candidates = sorted({*self._indices, len(items) - 1})
+        indices = [index for index in candidates if limits["entries"] <= index < len(items)]
+        return [(str(index), self._value(items[index])) for index in indices]
