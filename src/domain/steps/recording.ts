@@ -69,7 +69,7 @@ export interface Recording {
   openAt: number;
   /** Set if the call of the last step did not return and was stopped. */
   isStopped?: boolean;
-  /** Says what was left out, if the run was too long to record. */
+  /** Says what was left out, if the run was too long to record, and whether it failed with other values. */
   cut?: string;
 }
 

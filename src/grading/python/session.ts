@@ -22,6 +22,8 @@ import { createTranslator } from './wording/translator.ts';
 
 const { queueMicrotask, setTimeout } = globalThis;
 
+/** A call's limit in a recording's first run. The code may have gained an endless loop since it was graded. */
+const planningCallMs = 8_000;
 /** A call gets this many times its limit while the state at its steps is read. */
 const snapshotSlowdown = 4;
 
@@ -38,7 +40,8 @@ export async function startPython(
   const pack = splitPack(packed);
   const entropy = new Entropy();
   const pyodide = await loadInterpreter(pack, compile, { _loadSnapshot: pack.snapshot }, { crypto: entropy });
-  const limitMs = job.steps?.plan ? snapshotSlowdown * callMs : callMs;
+  const recordingMs = job.steps?.plan ? snapshotSlowdown * callMs : planningCallMs;
+  const limitMs = job.steps ? recordingMs : callMs;
   const { calls, amend } = limitCalls(pyodide, job.untimed ? Infinity : limitMs, emit);
   const session = pyodide.pyimport('lockstep_bridge.session') as PyProxy & {
     connect(host: object): Send;

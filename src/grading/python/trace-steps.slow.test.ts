@@ -65,6 +65,12 @@ def recover():
     try: fail()
     except KeyError: return "caught"
 def recurse(): recurse()
+def collect():
+    node, found = Node(), []
+    node.next = node
+    while node:
+        found.append("x" * 20_000)
+        node = node.next
 def spin():
     turns = 0
     while True: turns += 1
@@ -77,6 +83,7 @@ const hidden = suiteOf('subject', {
   all: `py.look(); py.values(() => 1, { a: 1 }, new WeakMap()); py.fresh(); py.search(); py.numbers();
     await Promise.all([py.wait('a'), py.wait('b')]);
     expect(py.recurse).toThrow(); py.fail();`,
+  growing: 'py.collect()',
   endless: 'py.spin()',
 });
 const suites = [hidden, ...ownSuites(files)];
@@ -180,6 +187,12 @@ it('ends with the last turns of a loop that stays on one line', async () => {
   expect(isStopped).toBe(true);
   expect(steps.at(-1)?.stack[0]?.line).toBe(source.trimEnd().split('\n').length);
   expect(last).toBe(before + 1);
+});
+
+it('treats a loop that ends in a MemoryError as endless', async () => {
+  const { calls, isStopped } = await record('subject', 'growing');
+  expect(calls).toMatchObject([{ text: 'collect()' }]);
+  expect(isStopped).toBe(true);
 });
 
 it('records a long list’s last item, and one whose index is in a variable', async () => {

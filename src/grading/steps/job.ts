@@ -13,10 +13,17 @@ export interface Handler {
   nth: number;
 }
 
+export interface PlannedCall {
+  id: number;
+  /** The number of steps after which its repeated lines are left out. */
+  quota: number;
+  /** Its number of steps in the first run. Set if its last steps are recorded whatever the quota. */
+  stepCount?: number | undefined;
+}
+
 /** The calls to record. A call's ID is its position among all calls of the test, over all of its cases. */
 export interface Plan {
-  /** `quota` is the number of steps after which a call's repeated lines are left out. */
-  calls: { id: number; quota: number }[];
+  calls: PlannedCall[];
   /** An endless call, and the number of its steps after which the recording ends. */
   stop?: { id: number; after: number } | undefined;
 }
@@ -26,6 +33,8 @@ export interface StepsJob {
   plan?: Plan | undefined;
   /** Set if the test did not end when it was graded. A call that takes this long then counts as endless. */
   patienceMs?: number | undefined;
+  /** Set in the first run of a test that did end. If a call takes this long, the recording is refused. */
+  callLimitMs?: number | undefined;
   /** Whether it failed because some data grew too large. A long call that throws then counts as endless too. */
   isOverflow?: boolean;
   /** The number of the call to open at. */
@@ -37,6 +46,8 @@ export const refusals = {
   speed: 'This test measures speed, which recording its steps would distort.',
   memory: 'This test measures memory, which recording its steps would distort.',
   noCalls: 'This test failed without running any of your functions.',
+  stuck:
+    'This test ran for too long, and was stopped. If you have changed your code, it may have an endless loop now. Run the tests again.',
   differs:
     'This test takes another course each time it runs. The usual causes are random numbers and the real time.',
 };

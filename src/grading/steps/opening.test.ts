@@ -4,7 +4,7 @@ import { openingStep } from './opening.ts';
 
 const calls = [
   { number: 0, text: 'app.get(1)', outcome: '{ a: 1, b: 2 }' },
-  { number: 1, text: 'app.fetch(1)', outcome: 'Response(302)' },
+  { number: 1, text: 'app.fetch(1)', outcome: 'Response(302, Location: /a)' },
   { number: 2, text: 'app.fetch(2)', outcome: 'Response(204)' },
   { number: 3, text: 'app.size', outcome: '7' },
 ];
@@ -17,4 +17,10 @@ it.each([
   ['the last call that is not a getter', '', 'false', 2],
 ])('opens at %s', (_, message, received, index) => {
   expect(openingStep({ calls, steps, callCount: 4 }, { kind: 'assertion', message, received })).toBe(index);
+});
+
+it('ignores an early call that happens to have returned a count', () => {
+  const counting = calls.map(({ number }) => ({ number, text: 'next()', outcome: String(number + 1) }));
+  const failure = { kind: 'assertion', message: '', received: '1' } as const;
+  expect(openingStep({ calls: counting, steps, callCount: 4 }, failure)).toBe(3);
 });

@@ -42,15 +42,23 @@ const wordsOf = (text: string): string =>
     ?.sort()
     .join() ?? text;
 
+/** A value that many calls return, or that the test may have counted itself. Only the last few calls can match it. */
+const commonValue = /^(?:-?\d+|true|false|null|undefined|none)$/i;
+const recentCalls = 3;
+
 function failedCall(calls: readonly Call[], { message, received }: Failure): number {
   const status = /\bstatus: (\d+)/.exec(received ?? '')?.[1] ?? received;
-  const clues: ((call: Call) => boolean)[] = [
+  const earliest = commonValue.test(received ?? '') ? calls.length - recentCalls : 0;
+  const clues: ((call: Call, index: number) => boolean)[] = [
     ({ hasThrown, outcome = '' }) =>
       hasThrown === true && message.includes(outcome.replace(/^\w+: |…$/g, '')),
     ({ text }) => message.includes(text),
-    ({ outcome }) =>
-      outcome !== undefined && received !== undefined && wordsOf(outcome) === wordsOf(received),
-    ({ outcome }) => outcome === `Response(${status})`,
+    ({ outcome }, index) =>
+      index >= earliest &&
+      outcome !== undefined &&
+      received !== undefined &&
+      wordsOf(outcome) === wordsOf(received),
+    ({ outcome = '' }) => status !== undefined && /^Response\((\d+)/.exec(outcome)?.[1] === status,
     ({ text }) => text.endsWith(')'),
   ];
   const matches = clues.map((clue) => calls.findLastIndex(clue));

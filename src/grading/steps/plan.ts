@@ -1,4 +1,4 @@
-import type { Handler, Plan, StepsJob } from './job.ts';
+import type { Handler, Plan, PlannedCall, StepsJob } from './job.ts';
 
 /** What the first run knows about a call. */
 export interface CallNote {
@@ -7,11 +7,13 @@ export interface CallNote {
   readonly number: number;
   readonly name: string;
   readonly handler: Handler | undefined;
+  /** Zero if its lines were not traced. */
+  readonly stepCount: number;
 }
 
 /** How many calls are recorded: in all, and directly before and after the focus. */
 const callLimits = { total: 100, before: 40, after: 10, nearest: 3 };
-/** The steps that are recorded without a gap: in the focus, in each of the nearest calls, and in all other calls together. */
+/** The steps that are recorded without a gap: in the focus or last call, in each of the nearest, and in all others together. */
 const quotas = { focus: 2_000, nearest: 250, shared: 2_000 };
 
 /** The call that the job asks for. If a handler is not the learner's, it is the learner's last one before it. */
@@ -44,11 +46,13 @@ export function makePlan(calls: readonly CallNote[], focus?: CallNote, stuck?: C
   ids.sort((one, other) => one - other);
   const share = Math.floor(quotas.shared / ids.length);
   const nearest = calls.slice(0, centre + 1).slice(-callLimits.nearest);
-  const quotaOf = (id: number): number => {
-    if (id === focus?.id) return quotas.focus;
-    return nearest.some((call) => call.id === id) ? Math.max(share, quotas.nearest) : share;
+  const planCall = (id: number): PlannedCall => {
+    const near = nearest.find((call) => call.id === id);
+    if (!near) return { id, quota: share };
+    const quota = near === calls[centre] ? quotas.focus : Math.max(share, quotas.nearest);
+    return { id, quota, stepCount: near.stepCount };
   };
-  return { calls: ids.map((id) => ({ id, quota: quotaOf(id) })) };
+  return { calls: ids.map(planCall) };
 }
 
 /** The last call of each function on each node, then the last but one, and so on. */

@@ -54,7 +54,7 @@ const recordingSchema = z.object({
 });
 
 const planSchema = z.object({
-  calls: z.array(z.object({ id: count, quota: count })),
+  calls: z.array(z.object({ id: count, quota: count, stepCount: count.optional() })),
   stop: z.object({ id: count, after: count }).optional(),
 });
 

@@ -110,6 +110,13 @@ it.each([
   expect(isStopped).toBe(true);
 });
 
+it('records the end of a long last call, although its values differ in each run', async () => {
+  const body = 'expect(b.count(5_000) + Math.random()).toBe(0);';
+  const { steps, cut } = await record(await requestFor(story(body)));
+  expect(steps.findLastIndex(({ skipped }) => skipped)).toBe(steps.length - 60);
+  expect(cut).toContain('failed with other values');
+});
+
 it('opens at a call that waits forever', async () => {
   const { call } = await record(await requestFor(story('const p = b.wait(); b.add(1); await p;'), timeout));
   expect(call).toEqual({ text: 'b.wait()', number: 1 });
@@ -135,6 +142,7 @@ it('opens at the handler of the culprit, or of a chosen event', async () => {
 it.each([
   ['measures speed', '() => kit.growth({})'],
   ['measures memory', '() => kit.retention(() => {})'],
+  ['may have an endless loop now', story('b.spin();')],
   ['passes now', story('')],
   ['fails differently', story('b.get(-1);')],
   ['without running any', '() => { throw new Error("no"); }'],

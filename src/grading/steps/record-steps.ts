@@ -11,6 +11,7 @@ import { instrument } from './javascript/instrument.ts';
 import { refusals, type RawRecording, type StepsJob, type StepsResult } from './job.ts';
 import { handlerOf, openingStep } from './opening.ts';
 import { readResult } from './read-result.ts';
+import { isSameFailure } from './same-failure.ts';
 
 export interface StepsRequest {
   test: Pick<TestRef, 'id' | 'stage'>;
@@ -30,6 +31,8 @@ export interface StepsRequest {
 
 /** How long a call may take before it counts as endless, in a test that did not end. */
 const patienceMs = { javascript: 1_000, python: 3_000 };
+/** How long a call may take in any other test. Python's interpreter times its calls itself. */
+const javaScriptCallMs = 4_000;
 /** Recording makes a test several times slower. */
 const slowdown = 4;
 
@@ -51,7 +54,8 @@ export async function recordSteps(
     patienceMs: mayHang(failure) ? patience : undefined,
   };
 
-  const first = await run(request, job, runtime, signal);
+  const callLimitMs = mayHang(failure) || runtime.prepare ? undefined : javaScriptCallMs;
+  const first = await run(request, { ...job, callLimitMs }, runtime, signal);
   if ('reason' in first) return first;
   const second = await run(request, { ...job, plan: first.plan }, runtime, signal);
   if ('reason' in second) return second;
@@ -60,7 +64,11 @@ export async function recordSteps(
   const { focus = -1, ...recording } = second.recording;
   if (event !== undefined && call === undefined && recording.calls[focus]?.node !== handler?.node)
     return noHandler;
-  return { ...recording, openAt: openingStep(second.recording, failure), cut: describeCut(recording) };
+  const { failure: recorded = failure } = second;
+  const hasOtherValues = recorded.kind === 'assertion' && recorded.message !== failure.message;
+  const notes = [hasOtherValues && 'In this run, the test failed with other values.', describeCut(recording)];
+  const cut = notes.filter(Boolean).join(' ') || undefined;
+  return { ...recording, openAt: openingStep(second.recording, recorded), cut };
 }
 
 /** Makes a runtime instrument the learner's TypeScript. Python has its own tracing. */
@@ -90,12 +98,17 @@ const mayHang = (failure: Failure): boolean =>
   isAboutGrowingData(failure.advice) ||
   wasShrinking(failure);
 
+interface RunResult extends StepsResult {
+  /** The requested failure, with the values that it had in this run. */
+  failure: Failure | undefined;
+}
+
 async function run(
   { test, failure, files, suites, hiddenSuites, limits, seed }: StepsRequest,
   steps: StepsJob,
   runtime: Runtime,
   signal: AbortSignal | undefined,
-): Promise<StepsResult | NoRecording> {
+): Promise<RunResult | NoRecording> {
   const stages = suites.filter(({ id }) => id === test.stage);
   const factor = failure.kind === 'timeout' && !steps.plan ? 1 : slowdown;
   const request = {
@@ -130,7 +143,9 @@ async function run(
   const mismatch = isCutShort ? undefined : explainMismatch(report, test.id, failure);
   if (mismatch) return { reason: mismatch };
   if (result.refusal) return { reason: refusals[result.refusal] };
-  return result.plan || result.recording ? result : { reason: tooLong };
+  if (!result.plan && !result.recording) return { reason: tooLong };
+  const failures = report.stages[0]?.tests[0]?.failures;
+  return { ...result, failure: failures?.find((other) => isSameFailure(failure, other)) };
 }
 
 const tooLong =
@@ -147,18 +162,10 @@ function explainMismatch(
   if (!test) return cause?.message ?? 'This test no longer exists. Run the tests again.';
   if (test.outcome === 'passed')
     return 'This test passes now. If your code is unchanged, it depends on an earlier test, on random numbers or on the real time.';
-  if (test.outcome === 'timeout') return tooLong;
+  if (test.outcome === 'timeout') return mayHang(failure) ? tooLong : refusals.stuck;
   if (test.outcome === 'crashed') return 'This test crashes the runtime before its steps can be recorded.';
   if (wasShrinking(failure) || test.failures.some((other) => isSameFailure(failure, other))) return undefined;
   return 'This test fails differently now. If your code is unchanged, it depends on an earlier test, on random numbers or on the real time.';
-}
-
-/** An error's message may quote the instrumented code, so it is enough that the same line throws. */
-function isSameFailure(one: Failure, other: Failure): boolean {
-  const isThrown = one.kind === 'error' && one.location !== undefined && one.location.method === undefined;
-  const isSameLine =
-    one.location?.file === other.location?.file && one.location?.line === other.location?.line;
-  return one.kind === other.kind && (one.message === other.message || (isThrown && isSameLine));
 }
 
 function describeCut({ calls, callCount, steps }: RawRecording): string | undefined {

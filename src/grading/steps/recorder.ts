@@ -5,7 +5,7 @@ import { testCase } from '../../kit/test-case.ts';
 import { idleIntervalMs, type EngineEvent } from '../core/events.ts';
 import { CaseCalls } from './case-calls.ts';
 import { refusals } from './job.ts';
-import type { Handler, Plan, StepsEvent, StepsJob, StepsResult } from './job.ts';
+import type { Handler, Plan, PlannedCall, StepsEvent, StepsJob, StepsResult } from './job.ts';
 import type { Snapshot, StepRecorder, TracedCall } from './language.ts';
 import { makePlan, requestedCall, type CallNote } from './plan.ts';
 import { CallLog, StepLog } from './step-log.ts';
@@ -22,6 +22,8 @@ const pythonOperators = new Map([
   ['__len__', /^len\(/],
   ['__contains__', / in \w+$/],
 ]);
+
+const idsIn = ({ calls }: Plan): string => calls.map(({ id }) => id).join();
 
 const cases = new WeakMap<object, CaseCalls<RunningCall>>();
 
@@ -42,7 +44,7 @@ export class Recorder implements StepRecorder, StepListener {
   /** The time for which the test has been waiting without a step. */
   idleMs = 0;
   readonly #emit: (event: StepsEvent) => void;
-  readonly #quotas: Map<number, number>;
+  readonly #planned: Map<number, PlannedCall>;
   #isActive = false;
   #callCount = 0;
   #log = new StepLog();
@@ -51,7 +53,7 @@ export class Recorder implements StepRecorder, StepListener {
   constructor(job: StepsJob, emit: (event: StepsEvent) => void) {
     this.job = job;
     this.#emit = emit;
-    this.#quotas = new Map(job.plan?.calls.map(({ id, quota }) => [id, quota]));
+    this.#planned = new Map(job.plan?.calls.map((call) => [call.id, call]));
   }
 
   /** Must see each of the engine's events before it is sent. */
@@ -66,14 +68,15 @@ export class Recorder implements StepRecorder, StepListener {
     if (type !== 'idle') return;
     this.idleMs += idleIntervalMs;
     if (2 * this.idleMs >= (this.job.patienceMs ?? Infinity)) this.#finish(true);
+    if (this.idleMs >= (this.job.callLimitMs ?? Infinity)) this.send({ refusal: 'stuck' }, true);
   }
 
   beginCall(name: string): TracedCall | undefined {
     if (!this.#isActive || testCase.current.isRepeat) return undefined;
     const call = new RunningCall(this, this.#callCount++, name);
     const storyText = this.#takeStoryText(name);
-    const quota = this.#quotas.get(call.id);
-    if (quota !== undefined) call.recordIn(this.#log, quota, storyText);
+    const planned = this.#planned.get(call.id);
+    if (planned) call.recordIn(this.#log, planned, storyText);
     this.running = call;
     return call;
   }
@@ -89,7 +92,7 @@ export class Recorder implements StepRecorder, StepListener {
 
   /** Formatting is slow, and the first run must time an endless loop as the second will run it. */
   wantsOutput(): boolean {
-    return this.running?.needsSteps === true;
+    return this.running?.needsSteps === true && this.job.callLimitMs === undefined;
   }
 
   print(text: string): void {
@@ -109,8 +112,7 @@ export class Recorder implements StepRecorder, StepListener {
     const plan: Plan = { ...makePlan(calls.notes, focus, stuck), stop };
     if (!this.job.plan) return { plan };
     // Other calls go on during an asynchronous loop, which the two runs stop at different times.
-    if (!stop && JSON.stringify(plan.calls) !== JSON.stringify(this.job.plan.calls))
-      return { refusal: 'differs' };
+    if (!stop && idsIn(plan) !== idsIn(this.job.plan)) return { refusal: 'differs' };
     const { steps, calls: recorded } = this.#log;
     const isStopped = stop && true;
     return {
@@ -144,31 +146,31 @@ class RunningCall implements TracedCall, CallNote {
   isRecorded = false;
   needsSteps: boolean;
   hasEnded = false;
+  stepCount = 0;
   log: CallLog | undefined;
   readonly #recorder: Recorder;
   readonly #case = currentCase();
   #isListed = false;
   #storyText: string | undefined;
-  #steps = 0;
   #startedAt: number | undefined;
   /** For an endless call, the number of steps to record. In the first run, it is set once the call is suspect. */
   #stopAfter: number | undefined;
 
   constructor(recorder: Recorder, id: number, name: string) {
-    const { plan, patienceMs } = recorder.job;
+    const { plan, patienceMs, callLimitMs } = recorder.job;
     const sim = testCase.current.simulation?.sim;
     this.#recorder = recorder;
     this.id = id;
     this.number = this.#case.count;
     this.name = name;
     this.handler = sim && this.#case.handlerIn(sim);
-    this.needsSteps = patienceMs !== undefined;
+    this.needsSteps = patienceMs !== undefined || callLimitMs !== undefined;
     if (plan?.stop?.id === id) this.#stopAfter = plan.stop.after;
     // The simulator reads a node's state after each handler. Such a call matters only if it goes wrong.
     if (!sim?.running || this.handler) this.#list();
   }
 
-  recordIn(log: StepLog, quota: number, storyText: string | undefined): void {
+  recordIn(log: StepLog, planned: PlannedCall, storyText: string | undefined): void {
     this.#storyText = storyText;
     const call = {
       text: storyText ?? this.name,
@@ -176,7 +178,7 @@ class RunningCall implements TracedCall, CallNote {
       node: this.handler?.node,
       at: this.handler?.at,
     };
-    this.log = new CallLog(log, call, quota, this.#stopAfter);
+    this.log = new CallLog(log, call, planned, this.#stopAfter);
     this.isRecorded = true;
     this.needsSteps = true;
     this.#list();
@@ -189,14 +191,14 @@ class RunningCall implements TracedCall, CallNote {
   step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
     this.#recorder.running = this;
     this.#recorder.idleMs = 0;
-    this.#steps += 1;
-    if (this.#steps % stepsPerCheck === 0) this.#checkTime();
-    return this.log?.wants(this.#steps, kind, file, line, isLast) ?? false;
+    this.stepCount += 1;
+    if (this.stepCount % stepsPerCheck === 0) this.#checkTime();
+    return this.log?.wants(this.stepCount, kind, file, line, isLast) ?? false;
   }
 
   record(snapshot: Snapshot): void {
     this.log?.record(snapshot);
-    if (this.#steps !== this.#stopAfter) return;
+    if (this.stepCount !== this.#stopAfter) return;
     this.#reportLoop(true);
     this.log = undefined;
   }
@@ -221,12 +223,14 @@ class RunningCall implements TracedCall, CallNote {
   }
 
   #checkTime(): void {
-    const { plan, patienceMs } = this.#recorder.job;
-    if (plan || patienceMs === undefined) return;
+    const { plan, patienceMs, callLimitMs } = this.#recorder.job;
+    if (plan) return;
     this.#startedAt ??= now();
     const elapsedMs = now() - this.#startedAt;
+    if (elapsedMs >= (callLimitMs ?? Infinity)) this.#recorder.send({ refusal: 'stuck' }, true);
+    if (patienceMs === undefined) return;
     // The second run repeats only a part of the loop, to save time and memory.
-    const part = Math.max(stepsPerCheck, this.#steps / 8);
+    const part = Math.max(stepsPerCheck, this.stepCount / 8);
     const hasDoubled = part >= 2 * (this.#stopAfter ?? 0);
     if (elapsedMs < suspectAfterMs || (!hasDoubled && elapsedMs < patienceMs)) return;
     this.#stopAfter = part;

@@ -1,11 +1,12 @@
 import type { Call, Step } from '../../domain/steps/recording.ts';
 import { plural, truncate } from '../../domain/text.ts';
+import type { PlannedCall } from './job.ts';
 import type { Snapshot } from './language.ts';
 
 /** Beyond its quota, a call records a line only this many times. That leaves room for the lines after a loop. */
 const maxVisits = 3;
-/** The steps that are recorded before an endless call is stopped, and the quota for its beginning. */
-const endlessSteps = 60;
+/** The steps that are recorded at the end of a long call, and the quota for the beginning of an endless one. */
+const tailSteps = 60;
 /**
  * How much a call's snapshots may read, in characters of JSON: a base, and more for each step of its quota.
  * Unchanged objects count too, so this limits the time as well as the size.
@@ -43,7 +44,7 @@ export class CallLog {
   readonly index: number;
   readonly #log: StepLog;
   readonly #quota: number;
-  readonly #tailFrom: number;
+  readonly #lastStep: number;
   readonly #visits = new Map<string, number[]>();
   readonly #maxSize: number;
   #size = 0;
@@ -52,12 +53,17 @@ export class CallLog {
   #printedCount = 0;
 
   /** `stopAfter` is set for an endless call. */
-  constructor(log: StepLog, call: Call, quota: number, stopAfter: number | undefined) {
+  constructor(
+    log: StepLog,
+    call: Call,
+    { quota, stepCount = 0 }: PlannedCall,
+    stopAfter: number | undefined,
+  ) {
     this.call = call;
     this.index = log.calls.push(call) - 1;
     this.#log = log;
-    this.#quota = stopAfter === undefined ? quota : endlessSteps;
-    this.#tailFrom = (stopAfter ?? Infinity) - endlessSteps;
+    this.#quota = stopAfter === undefined ? quota : tailSteps;
+    this.#lastStep = stopAfter ?? stepCount;
     this.#maxSize = sizeLimits.base + quota * sizeLimits.perStep;
   }
 
@@ -67,7 +73,8 @@ export class CallLog {
     const hasRoom = this.#size < this.#maxSize || kind === 'throw';
     // Half of the room is kept for the lines after a long loop.
     const isInQuota = number <= this.#quota && 2 * this.#size < this.#maxSize;
-    const isWanted = (isNew && hasRoom) || isInQuota || isLast || number > this.#tailFrom;
+    const isInTail = number > this.#lastStep - tailSteps && number <= this.#lastStep;
+    const isWanted = (isNew && hasRoom) || isInQuota || isLast || isInTail;
     if (!isWanted) this.#skipped += 1;
     return isWanted;
   }
