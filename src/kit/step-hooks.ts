@@ -9,5 +9,8 @@ export interface StepListener {
   print(text: string): void;
 }
 
+/** The disk behind each node's `env.storage`. Filled only while a test's steps are recorded. */
+export const nodeDisks = new WeakMap<object, { readonly contents: object }>();
+
 /** Set only while a test's steps are recorded. `lockstep/kit` does not export this. */
 export const stepHooks: { listener?: StepListener | undefined } = {};

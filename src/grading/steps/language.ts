@@ -29,6 +29,8 @@ export interface TracedCall {
   record(snapshot: Snapshot): void;
   /** Follows the last step. `outcome` is the printed value or error. Only a recorded call needs it. */
   end(kind: 'return' | 'throw', outcome?: string): void;
+  /** Replaces the outcome of a call that has returned a promise with the promise's value. */
+  fulfil(outcome: string): void;
 }
 
 export interface StepRecorder {

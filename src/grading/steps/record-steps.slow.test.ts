@@ -32,7 +32,7 @@ export class Peer {
   constructor(readonly env) {}
   get state() { return this.seen; }
   start() { for (const n of [1, 2]) this.env.setTimer('t' + n, 5); }
-  timer(name) { this.seen++; }
+  timer(name) { this.seen++; this.env.storage.set('last', name); }
 }`;
 const double = `export function double(n) {
   if (n < 0) throw new RangeError('negative');
@@ -131,7 +131,8 @@ it('opens at the handler of the culprit, or of a chosen event', async () => {
       return culprit && { rule: 'r', at: culprit.at, culprit, message: 'no' };
     },
   })`);
-  const { call, texts } = await record(request);
+  const { call, texts, steps } = await record(request);
+  expect(Object.values(steps.at(-1)?.objects ?? {})).toMatchObject([{ entries: [['last', "'t2'"]] }]);
   expect(call).toMatchObject({ text: "peer.timer('t1')", node: 'a', at: 5 });
   expect(texts).toHaveLength(4);
   const { events } = JSON.parse(request.failure.trace ?? '') as Trace;

@@ -217,6 +217,10 @@ class RunningCall implements TracedCall, CallNote {
     else this.#recorder.send({}, false);
   }
 
+  fulfil(outcome: string): void {
+    if (this.log) this.log.call.outcome = outcome;
+  }
+
   #list(): void {
     if (!this.#isListed) this.#case.add(this);
     this.#isListed = true;

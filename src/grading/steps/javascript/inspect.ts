@@ -3,8 +3,11 @@ import type { ObjectState } from '../../../domain/steps/recording.ts';
 import { truncate } from '../../../domain/text.ts';
 import { printJavaScript } from '../../../kit/print.ts';
 import { privateFieldsOf } from '../../../kit/sim/node-fields.ts';
+import { nodeDisks } from '../../../kit/step-hooks.ts';
 import { tracerName } from '../job.ts';
 import { snapshotLimits } from '../language.ts';
+import { guarded } from './guard.ts';
+import { fulfilmentOf } from './promises.ts';
 
 const { get, getOwnPropertyDescriptor, getPrototypeOf, ownKeys } = Reflect;
 /** Captured, because fake timers replace it. */
@@ -18,24 +21,6 @@ export type Member = [key: string | { value: unknown }, value: unknown];
 export interface Contents extends Pick<ObjectState, 'kind' | 'name'> {
   members: Member[];
   size: number;
-}
-
-let isReading = false;
-
-/** A Proxy cannot be recognised, so each of the learner's functions calls this first, in case it is a trap. */
-export function refuseWhileReading(): void {
-  if (isReading) throw new Error('a value is being read');
-}
-
-function guarded<T>(read: () => T, fallback: T): T {
-  isReading = true;
-  try {
-    return read();
-  } catch {
-    return fallback;
-  } finally {
-    isReading = false;
-  }
 }
 
 /** The contents of a value, or its text if it has none to show. */
@@ -91,6 +76,10 @@ function inspectObject(object: object): Contents | string {
   if (typeof object === 'function') return `function ${nameOf(object)}`.trim();
   if (object === globalThis) return 'globalThis';
   if (object instanceof Error) return errorText(object);
+  const fulfilment = object instanceof Promise && fulfilmentOf(object);
+  if (fulfilment) return { kind: 'object', name: 'Promise', members: [['value', fulfilment.value]], size: 1 };
+  const disk = nodeDisks.get(object);
+  if (disk) return withFields({ kind: 'object', name: '', members: [], size: 0 }, disk.contents);
   const constructor = classOf(object);
   const name = nameOf(constructor);
   const isLearners = constructor !== undefined && authorOf(constructor) === 'learner';
@@ -140,14 +129,15 @@ function withFields({ kind, name, members, size }: Contents, object: object): Co
   return { kind, name, members: [...fields, ...members], size: size + fields.length + unread.length };
 }
 
-/** An object that consists mostly of the test's functions is a test double or a node's env. Only its settings are shown. */
-function withoutInternals(contents: Contents): Contents {
+/** An object that consists mostly of the test's functions is a test double or a node's env. It shows only settings and storage. */
+function withoutInternals(contents: Contents): Contents | string {
   const { members } = contents;
   const methods = members.filter(([, value]) => typeof value === 'function' && authorOf(value) === 'test');
   if (methods.length < 2 || 2 * methods.length < members.length) return contents;
   const isSetting = (value: unknown): boolean =>
     Object(value) !== value || (Array.isArray(value) && Object.isFrozen(value));
-  return { ...contents, members: members.filter(([, value]) => isSetting(value)) };
+  const shown = members.filter(([, value]) => isSetting(value) || nodeDisks.has(value as object));
+  return shown.length > 0 ? { ...contents, members: shown, size: shown.length } : '<object of the test>';
 }
 
 /** Hardening has turned their prototypes' `constructor` into a getter. */
@@ -183,5 +173,7 @@ function opaqueText(object: object, name: string): string {
   if (!keys) return `${name} {…}`;
   const prototype = getPrototypeOf(object) as object;
   const parts = keys.map((key) => String(get(prototype, key, object)));
-  return `${name}(${truncate(parts.join(' '), snapshotLimits.text)})`;
+  const location = name === 'Response' && (get(prototype, 'headers', object) as Headers).get('location');
+  const text = parts.join(' ') + (location ? `, Location: ${location}` : '');
+  return `${name}(${truncate(text, snapshotLimits.text)})`;
 }

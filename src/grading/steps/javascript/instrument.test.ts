@@ -28,6 +28,7 @@ async function trace(source: string, ...args: unknown[]) {
       step: () => true,
       record: (snapshot) => void steps.push(snapshot),
       end: (_, outcome) => void outcomes.push(outcome),
+      fulfil: (outcome) => void outcomes.splice(-1, 1, outcome),
     }),
   };
   const main = load(instrument(compileModule(source, 'a.ts'), 'a.ts'), createTracer(recorder));
@@ -96,9 +97,25 @@ it.each([
   ['[new Date(0), new Date(NaN), /a/]', '[Date 1970-01-01T00:00:00.000Z, Invalid Date, RegExp(a)]'],
   ['[new RangeError("no"), Promise.resolve(), main]', '[RangeError: no, Promise {…}, function main]'],
   ['[Uint8Array.of(7), new Map([[{}, new Set([1])]])]', '[[7], Map { {} => Set { 1 } }]'],
+  ['Response.redirect("https://a.test/")', 'Response(302, Location: https://a.test/)'],
   ['new (class Box { #a = 1; b = 2 })', 'Box { b: 2, #a: 1 }'],
 ])('prints %s', async (code, text) => {
   expect((await trace(`export const main = () => ${code};`)).outcomes).toEqual([text]);
+});
+
+it.each([
+  ['const p = load(1); await p; return [p]', '[Promise { value: 1 }]'],
+  ['return route(1).catch(() => 404)', '1'],
+  ['return route(0).catch(() => 404)', '404'],
+  ['return route(1).then((n) => n + 1)', '2'],
+  ['return route(1).then((n) => n + 1).catch(() => 404)', 'Promise {…}'],
+  ['return Promise.all([load(1)])', 'Promise {…}'],
+  ['const p = load(1); function* f() { yield p } [...f()]; return [p]', '[Promise {…}]'],
+])('shows a promise’s value only if it is known: %s', async (body, text) => {
+  const { outcomes } = await trace(`async function load(n) { await n; if (!n) throw n; return n }
+    const route = (n) => load(n);
+    export async function main() { ${body} }`);
+  expect(outcomes).toEqual([text]);
 });
 
 it('hides the contents of the test’s doubles', async () => {
@@ -106,7 +123,10 @@ it('hides the contents of the test’s doubles', async () => {
     answer = 'secret';
   }
   const env = { id: 'n1', sent: ['secret'], send: () => 'secret', now: () => 0 };
-  const { steps, outcomes } = await trace('export const main = (...all) => all;', new Store(), env);
-  expect(outcomes).toEqual(["[Store {…}, { id: 'n1', … }]"]);
+  const { steps, outcomes } = await trace('export const main = (...all) => all;', new Store(), env, {
+    get: env.now,
+    put: env.send,
+  });
+  expect(outcomes).toEqual(["[Store {…}, { id: 'n1' }, <object of the test>]"]);
   expect(JSON.stringify(steps)).not.toContain('secret');
 });

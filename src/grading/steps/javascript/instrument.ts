@@ -11,6 +11,7 @@ import {
   mentionsIn,
   nameOf,
   namesIn,
+  originOf,
   variablesOf,
 } from './syntax.ts';
 import type { FunctionNode, Variable } from './syntax.ts';
@@ -150,7 +151,7 @@ function wrappersOf(node: AnyNode, parent: AnyNode, context: Context): Wrapper[]
 function controlWrapper(node: AnyNode, parent: AnyNode, context: Context): Wrapper | undefined {
   if (parent.type === 'IfStatement') return node === parent.test ? undefined : ['{', '}'];
   if (isFunction(parent) && parent.expression && node === parent.body)
-    return [`{${stepAt(node, context)};return __frame.result(`, ')}'];
+    return [`{${stepAt(node, context)};return __frame.result(`, `${originArgument(node)})}`];
   if (!/^(?:For|While|DoWhile)/.test(parent.type)) return undefined;
   const test = 'test' in parent ? parent.test : undefined;
   if (node === test) return [`${stepAt(node, context)},`, ''];
@@ -173,7 +174,9 @@ function statementWrapper(node: AnyNode, parent: AnyNode, context: Context): Wra
 function operandWrapper(node: AnyNode, parent: AnyNode, { owner }: Context): Wrapper | undefined {
   if (parent.type === 'ReturnStatement') {
     const isAwaited = owner?.async && owner.generator;
-    return isAwaited ? [' __frame.pause(__frame.result((', ')))'] : [' __frame.result((', '))'];
+    return isAwaited
+      ? [' __frame.pause(__frame.result((', ')))']
+      : [' __frame.result((', `)${originArgument(node)})`];
   }
   // A parameter's default value is evaluated before the frame exists.
   const isInBody = owner !== undefined && node.start >= owner.body.start;
@@ -184,10 +187,16 @@ function operandWrapper(node: AnyNode, parent: AnyNode, { owner }: Context): Wra
   return suspends(parent) ? [' __frame.pause(', ')'] : undefined;
 }
 
+function originArgument(result: AnyNode): string {
+  const origin = originOf(result);
+  return origin ? `,${JSON.stringify(origin)}` : '';
+}
+
 const suspends = ({ type }: AnyNode): boolean => type === 'AwaitExpression' || type === 'YieldExpression';
 
 function resumeWrapper(node: AnyNode): Wrapper | undefined {
   if (!suspends(node)) return undefined;
+  if (node.type === 'AwaitExpression') return ['__frame.awaited(', ')'];
   const lacksOperand = node.type === 'YieldExpression' && !node.argument;
   return ['__frame.resume(', lacksOperand ? ' __frame.pause())' : ')'];
 }

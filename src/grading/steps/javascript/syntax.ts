@@ -111,3 +111,23 @@ export function isPromiseCallback(node: AnyNode, parent: AnyNode): boolean {
     return false;
   return /^(?:then|catch|finally)$/.test(keyName(parent.callee) ?? '');
 }
+
+/** The functions that give a returned promise its value. */
+export interface PromiseOrigin {
+  /** The `f` of `f()`, `this.f()` or `f().catch(callback)`. */
+  callee?: string | undefined;
+  /** Set if it ends in `.then(callback)` or `.catch(callback)`. */
+  hasCallback?: boolean;
+}
+
+export function originOf(node: AnyNode): PromiseOrigin | undefined {
+  if (node.type !== 'CallExpression') return undefined;
+  const { callee } = node;
+  if (callee.type === 'Identifier') return { callee: callee.name };
+  if (callee.type !== 'MemberExpression' || callee.computed) return undefined;
+  const name = keyName(callee);
+  if (callee.object.type === 'ThisExpression') return { callee: name };
+  const hasCallback = node.arguments.some((argument) => isPromiseCallback(argument, node));
+  if (!hasCallback || name === 'finally') return undefined;
+  return { callee: name === 'catch' ? originOf(callee.object)?.callee : undefined, hasCallback };
+}

@@ -1,8 +1,11 @@
 /** The functions that instrumented code calls: see `instrument.ts`. */
 import type { Entry, Frame, Step } from '../../../domain/steps/recording.ts';
 import { snapshotLimits, type Snapshot, type StepRecorder, type TracedCall } from '../language.ts';
+import { refuseWhileReading } from './guard.ts';
 import { Heap, summarise } from './heap.ts';
-import { classNameOf, refuseWhileReading } from './inspect.ts';
+import { classNameOf } from './inspect.ts';
+import { fulfilmentOf, isPromise, resolveWith, type Completion } from './promises.ts';
+import type { PromiseOrigin } from './syntax.ts';
 
 /** Returns a reader for each variable in scope. It is false in a call that is not recorded. */
 type Scope = (() => Record<string, () => unknown>) | false;
@@ -19,6 +22,19 @@ let frameCount = 0;
 let continued: TracedCall | undefined;
 /** The call that has begun with a field's initialiser, and that the class's constructor continues. */
 let construction: { name: string; call: TracedCall | undefined } | undefined;
+/** The recorded calls that have returned a promise whose value is not known yet. */
+const promised = new Map<TracedCall, unknown>();
+
+/** Notes a function's result, which may fulfil the promise of a call. */
+function complete(completion: Completion, value: unknown): void {
+  completion.value = value;
+  for (const [call, promise] of promised) {
+    const fulfilment = fulfilmentOf(promise);
+    if (!fulfilment) continue;
+    promised.delete(call);
+    call.fulfil(summarise(fulfilment.value));
+  }
+}
 
 function beginCall(recorder: StepRecorder, name: string): TracedCall | undefined {
   if (construction?.name !== name) return recorder.beginCall(name);
@@ -55,6 +71,12 @@ class TracedFrame {
   #scope: Scope = false;
   #exit: 'return' | 'throw' = 'return';
   #result: unknown;
+  readonly #completion: Completion = {};
+  /** What it is awaiting. */
+  #operand: unknown;
+  /** In a recorded call: the function that the current statement called last, and the latest promise callback. */
+  #callee: TracedFrame | undefined;
+  #callback: Completion = {};
 
   constructor(name: string, file: string, line: number, kind: string, call: TracedCall | undefined) {
     this.#name = name;
@@ -64,6 +86,7 @@ class TracedFrame {
     this.#ownCall = call;
     this.#call = call ?? continued;
     this.needsText = call?.isRecorded === true;
+    if (top?.isRecorded) top.#callee = this;
     this.resume(undefined);
   }
 
@@ -81,6 +104,7 @@ class TracedFrame {
     this.resume(undefined);
     this.#line = line;
     this.#scope = scope;
+    this.#callee = undefined;
     this.#report('line', false);
   }
 
@@ -91,8 +115,15 @@ class TracedFrame {
     this.#result = undefined;
   }
 
-  result<T>(value: T): T {
+  result<T>(value: T, origin?: PromiseOrigin): T {
     this.#result = value;
+    if (!origin || !this.isRecorded) return value;
+    const callee = this.#callee;
+    const sources = origin.hasCallback ? [this.#callback] : [];
+    // A function that is not asynchronous has returned this very promise.
+    if (callee && callee.#name === origin.callee && callee.#result !== value)
+      sources.push(callee.#completion);
+    if (sources.length > 0) resolveWith(value, sources);
     return value;
   }
 
@@ -111,13 +142,24 @@ class TracedFrame {
     this.#report(this.#exit, call !== undefined && call === this.#call);
     const hasOutcome = call?.isRecorded && (this.#kind !== 'constructor' || this.#exit === 'throw');
     call?.end(this.#exit, hasOutcome ? summarise(this.#result) : undefined);
+    if (this.isRecorded && this.#exit === 'return') {
+      if (call && isPromise(this.#result)) promised.set(call, this.#result);
+      complete(this.#completion, this.#result);
+    }
     this.pause(undefined);
   }
 
   pause<T>(value: T): T {
     if (this.#isRunning) top = this.#caller;
     this.#isRunning = false;
+    this.#operand = value;
     return value;
+  }
+
+  /** Resumes with the result of an `await`. */
+  awaited<T>(value: T): T {
+    resolveWith(this.#operand, [{ value }]);
+    return this.resume(value);
   }
 
   resume<T>(value: T): T {
@@ -135,12 +177,16 @@ class TracedFrame {
 
   /** Wraps a promise's callback, so that it continues this call, as the code after an `await` does. */
   continuing(callback: unknown): unknown {
+    const completion: Completion = {};
+    this.#callback = completion;
     if (typeof callback !== 'function') return callback;
     const call = this.#call;
     return (...args: unknown[]): unknown => {
       continued = call;
       try {
-        return Reflect.apply(callback, undefined, args);
+        const result: unknown = Reflect.apply(callback, undefined, args);
+        if (call?.isRecorded) complete(completion, result);
+        return result;
       } finally {
         continued = undefined;
       }

@@ -1,4 +1,5 @@
 import { print } from '../../print.ts';
+import { nodeDisks, stepHooks } from '../../step-hooks.ts';
 import { crash } from './fault-injection.ts';
 import type { Env } from '../node.ts';
 import { copyPlain, type PlainData } from '../plain.ts';
@@ -144,7 +145,7 @@ const reply = (sim: Simulation, incarnation: Incarnation, number: number, respon
 export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
   const { process } = incarnation;
   const peers = sim.processes.filter((other) => other !== process).map(({ id }) => id);
-  return freeze({
+  const env: Env = freeze({
     id: process.id,
     peers: freeze(peers),
     random: freeze(process.random),
@@ -159,4 +160,6 @@ export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
     clearTimer: (name: string) => clearTimer(sim, incarnation, name),
     reply: (request: number, result: unknown) => reply(sim, incarnation, request, result),
   });
+  if (stepHooks.listener) nodeDisks.set(env.storage, process.disk);
+  return env;
 };
