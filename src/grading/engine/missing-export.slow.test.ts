@@ -42,7 +42,7 @@ it('fails for another reason', () => expect(optional()).toBe(1));`);
     undefined,
     undefined,
   ]);
-  expect(stage?.tests.map(({ failures }) => failures.length)).toEqual([2, 1, 2, 2, 0, 1]);
+  expect(stage?.tests.map(({ failures }) => failures.length)).toEqual([2, 1, 1, 2, 0, 1]);
   expect(stage?.tests[3]?.failures[0]?.location).toMatchObject({ file: 'a.ts', line: 5 });
 });
 
