@@ -45,6 +45,7 @@ test('an endless loop names its line and its cycle, and the stepper leads to the
   const stepper = stepperOf(page);
   await expect(stepper.getByRole('status')).toContainText('stopped at line 11');
   await expect(stepper).toContainText('The recording leaves out');
+  await expect(stepper).not.toContainText('Record more');
   await expect(stepper.getByRole('list', { name: 'Printed so far' })).toHaveText('rotating a');
   await expect(stepper.locator('[data-cycle=true]')).toHaveCount(2);
   expect(await axeViolations(page, '#dialog-stepper')).toEqual([]);
@@ -59,7 +60,7 @@ test('an endless loop names its line and its cycle, and the stepper leads to the
   await press(stepper, 'Edit line 7');
   await page.keyboard.insertText('first.next = null;');
   await press(page, 'Step through');
-  await expect(stepper).toContainText(/You have edited your code.*This test passes now/);
+  await expect(stepper).toContainText(/You have edited your code.*This test passes now\.$/);
 });
 
 test('a replay’s event leads into its handler and back', async ({ page }) => {
@@ -77,6 +78,17 @@ test('a replay’s event leads into its handler and back', async ({ page }) => {
   await press(replay, 'Step into the handler');
   const stepper = stepperOf(page);
   await expect(stepper.locator('li[aria-current]')).toContainText(/n1.*timer\('election'\)/);
+  const callers = stepper.getByRole('group', { name: 'Call stack' }).locator('[aria-current=false]');
+  const currentLine = stepper.locator('.line[aria-current]');
+  let callingLine = '';
+  while ((await callers.count()) === 0) {
+    callingLine = await currentLine.innerText();
+    await press(stepper, 'Step');
+  }
+  await expect(currentLine).not.toHaveText(callingLine);
+  await callers.click();
+  await expect(currentLine).toHaveText(callingLine);
+  await press(stepper, 'Previous call');
   await press(stepper, 'Step out');
   await expect(stepper.getByRole('list', { name: 'Changes' })).toContainText('this.term: 0 → 2');
   await press(stepper, 'Back to the replay');

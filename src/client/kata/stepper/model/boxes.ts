@@ -94,6 +94,7 @@ function chooseObjects(first: Moment, last: Moment, scene: readonly number[]): n
 interface Link {
   from: number;
   to: number;
+  field: string;
 }
 
 /**
@@ -114,9 +115,15 @@ function spanningLinks(refs: readonly number[], first: Moment, last: Moment): Li
     const own = trees.get(from);
     const other = trees.get(to);
     if (!own || !other || own === other) continue;
+    // An inserted node goes between its neighbours, not on a branch of its own.
+    const parallel = links.filter((link) => link.field === field && !pointsBack(field));
+    const outgoing = parallel.find((link) => link.from === from);
+    const incoming = parallel.find((link) => link.to === to);
+    if (outgoing && other.length === 1) outgoing.from = to;
+    else if (incoming && own.length === 1) incoming.to = from;
     own.push(...other);
     for (const ref of other) trees.set(ref, own);
-    links.push(pointsBack(field) ? { from: to, to: from } : { from, to });
+    links.push(pointsBack(field) ? { from: to, to: from, field } : { from, to, field });
   }
   return links;
 }

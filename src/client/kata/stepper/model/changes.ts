@@ -1,7 +1,8 @@
 import type { Entry, ObjectState, Value } from '../../../../domain/steps/recording.ts';
-import { identityOf, isReceiver, keyText, pathTo } from './heap.ts';
+import { baselineOf } from './baseline.ts';
+import { identityOf, isReceiver, keyText, pathTo, refsIn } from './heap.ts';
 import { linkedName, preview, previewObject } from './preview.ts';
-import { momentAt, stepsOfCall, type Moment } from './run.ts';
+import { momentAt, type Moment } from './run.ts';
 
 /** A variable, field or item that has changed. An added one has no `before`, and a removed one no `after`. */
 export interface Change {
@@ -11,35 +12,14 @@ export interface Change {
 }
 
 export interface Changes {
-  /** What made them, as in `line 12`. */
-  cause: string;
-  /** The moment that is compared with. */
-  earlier: Moment;
+  title: string;
+  /** False if there is no earlier step to compare with. */
+  hasBaseline: boolean;
   list: Change[];
   /** The moment's entries that are new or have a new value. */
   entries: ReadonlySet<Entry>;
-}
-
-/** The earlier position to compare with: the function's previous line or, between calls, the start of a call. */
-function baselineOf(now: Moment): { position: number; cause: string } {
-  const { run, step, frame, position } = now;
-  const own = stepsOfCall(now);
-  const start = own[0] ?? position;
-  if (position === start) {
-    const node = run.calls[step.call]?.node;
-    const previous = run.calls.slice(0, step.call).findLastIndex((call) => call.node === node);
-    const distance = (run.calls[step.call]?.number ?? 0) - (run.calls[previous]?.number ?? -1);
-    const calls = distance > step.call - previous ? 'earlier calls' : 'the previous call';
-    const cause = node ? `${calls} on ${node}` : calls;
-    return { position: run.callSteps[previous]?.[0] ?? position, cause };
-  }
-  if (position === own.at(-1) && step.kind !== 'line') return { position: start, cause: 'this call' };
-  const frameAt = (index: number) => run.steps[index]?.stack.at(-1);
-  const previous =
-    own.findLast((index) => index < position && frameAt(index)?.id === frame.id) ?? position - 1;
-  const wasSuspended = run.steps.slice(previous, position).some(({ call }) => call !== step.call);
-  const line = step.skipped ? 'the steps left out' : `line ${frameAt(previous)?.line}`;
-  return { position: previous, cause: wasSuspended ? `${line} and other calls` : line };
+  /** The unlinked objects that contain a listed change, at any depth. */
+  objects: ReadonlySet<number>;
 }
 
 /** An entry before and after. One of them may be missing. */
@@ -108,12 +88,36 @@ function shapeChanges(path: string, before: ObjectState, after: ObjectState): Ch
   return hasMoved ? [{ path: `position of ${item}`, before: String(oldIndex), after: 'last' }] : [];
 }
 
+/** The changes of variables. Those of a closure or a module show in the earlier function's own last step. */
+function compareVariables(earlier: Moment, now: Moment, isConcurrent: boolean): Difference[] {
+  const { id, variables } = earlier.frame;
+  const frames = now.run.steps.slice(earlier.position, now.position + 1).flatMap(({ stack }) => stack);
+  const latest = isConcurrent ? now.frame : frames.findLast((frame) => frame.id === id);
+  return compareByKey(variables, latest?.variables ?? []).flatMap(({ key, old, current }) => {
+    const isOthersLocal = !old && id !== now.frame.id;
+    if (!current || isReceiver(current) || isOthersLocal) return [];
+    const shown = now.frame.variables.find((entry) => entry[0] === key && haveSameValue(entry, current));
+    return [{ key, old, current: shown ?? current }];
+  });
+}
+
+/** The changed objects and those that contain them. Linked objects are only named in a value, so they do not count. */
+function withContainers({ run, paths, heap }: Moment, changed: readonly number[]): Set<number> {
+  const unlinked = [...paths.keys()].filter((ref) => !run.labels.has(ref));
+  const contents = new Map(unlinked.map((ref) => [ref, refsIn(heap(ref)?.entries ?? [])]));
+  const found = new Set(changed.filter((ref) => contents.has(ref)));
+  for (const ref of found) {
+    for (const [container, refs] of contents) if (refs.includes(ref)) found.add(container);
+  }
+  return found;
+}
+
 /** A collection that fits in this many characters is shown whole, before and after. */
 const smallCollection = 40;
 
 /** What has changed just before a moment. */
 export function changesAt(now: Moment): Changes {
-  const { position, cause } = baselineOf(now);
+  const { position, title, isConcurrent = false } = baselineOf(now);
   const earlier = momentAt(now.run, position);
   const describe = (path: string, { old, current }: Difference): Change => ({
     path,
@@ -122,6 +126,7 @@ export function changesAt(now: Moment): Changes {
   });
   const list: Change[] = [];
   const differences: Difference[] = [];
+  const changed: number[] = [];
 
   for (const [ref, shortestPath] of now.paths) {
     const before = earlier.heap(ref);
@@ -130,6 +135,7 @@ export function changesAt(now: Moment): Changes {
     const path = linkedName(now, ref) ?? shortestPath;
     const found = compareObjects(before, after).filter((each) => isCertain(each, before, after));
     differences.push(...found);
+    const listed = list.length;
     const was = previewObject(earlier, before, smallCollection);
     const is = previewObject(now, after, smallCollection);
     if (after.kind !== 'object' && was.isWhole && is.isWhole && was.text !== is.text) {
@@ -138,17 +144,16 @@ export function changesAt(now: Moment): Changes {
       list.push(...shapeChanges(path, before, after));
       list.push(...found.map((each) => describe(pathTo(path, after, each.key), each)));
     }
+    if (list.length > listed) changed.push(ref);
   }
 
-  if (earlier.frame.id === now.frame.id) {
-    const found = compareByKey(earlier.frame.variables, now.frame.variables);
-    const inScope = found.filter(({ current }) => current && !isReceiver(current));
-    differences.push(...inScope);
-    list.push(...inScope.map((each) => describe(keyText(each.key), each)));
-  }
+  const assigned = compareVariables(earlier, now, isConcurrent);
+  differences.push(...assigned);
+  list.push(...assigned.map((each) => describe(keyText(each.key), each)));
   return {
-    cause,
-    earlier,
+    title,
+    hasBaseline: position !== now.position,
+    objects: withContainers(now, changed),
     list,
     entries: new Set(differences.flatMap(({ current }) => (current ? [current] : []))),
   };

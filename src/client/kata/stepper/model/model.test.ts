@@ -6,7 +6,7 @@ import { changesAt } from './changes.ts';
 import { cyclesAt, describeCycle, describeOneWayLink, originOf } from './cycles.ts';
 import { backOver, nextCall, out, over, previousCall, toLine } from './moves.ts';
 import { preview } from './preview.ts';
-import { indexRecording, momentAt, type Moment, type Run } from './run.ts';
+import { canRecordMore, indexRecording, momentAt, type Moment, type Run } from './run.ts';
 import { findStuckCall } from './stuck-call.ts';
 
 /** A number is a reference. */
@@ -111,6 +111,16 @@ describe('the diagram', () => {
     expect(Object.fromEntries(pointersAt(moment))).toEqual({ 1: ['head'], 3: ['tail'] });
   });
 
+  it.each([
+    ['fully', { 1: node(null, 4), 2: node(4, 3) }],
+    ['half', { 1: list[1], 2: list[2] }],
+  ])('keeps a list in one row when a new node is %s linked', (_, neighbours) => {
+    const objects = { ...neighbours, 0: object('List', { head: 1, added: 4 }), 4: node(1, 2) };
+    const places = [...placesAt(momentAt(runOf({ objects: list }, { objects }), 0))];
+    expect(places.toSorted(([, a], [, b]) => a.x - b.x).map(([ref]) => ref)).toEqual([1, 4, 2, 3]);
+    expect(new Set(places.map(([, { y }]) => y)).size).toBe(1);
+  });
+
   it('draws the part of a long list that is near the variables', () => {
     const nodes = Array.from({ length: 1000 }, (_, ref) => [ref, node(null, ref + 1)] as const);
     const objects = { ...Object.fromEntries(nodes), 0: object('List', { head: 1, cursor: 500 }) };
@@ -135,6 +145,44 @@ describe('changes', () => {
   const changesOf = (before: ObjectState, after: ObjectState) =>
     changesAt(momentAt(runOf({ objects: { 0: before } }, { objects: { 0: after } }), 1)).list;
   const items = Array.from({ length: 300 }, (_, index) => `k${index}`);
+
+  const stackWith = (id: number, variables: Record<string, string>): Frame[] => [
+    { ...frame(id, 1), variables: Object.entries(variables) },
+  ];
+
+  it('has nothing to compare the first call with', () => {
+    expect(changesAt(momentAt(runOf({}), 0))).toMatchObject({ title: 'Changes', hasBaseline: false });
+  });
+
+  it('lists a closure’s variable that the previous call changed, but no local or new argument', () => {
+    const run = runOf(
+      { stack: stackWith(1, { key: 'a', count: '0' }) },
+      { stack: stackWith(1, { key: 'a', local: '7', count: '1' }), kind: 'return' },
+      { stack: stackWith(2, { key: 'b', count: '1' }), call: 1 },
+    );
+    const moment = momentAt(run, 2);
+    const changes = changesAt(moment);
+    expect(changes.list).toEqual([{ path: 'count', before: '0', after: '1' }]);
+    expect(moment.frame.variables.map((entry) => changes.entries.has(entry))).toEqual([false, true]);
+  });
+
+  it('compares with a call that is still waiting, without naming a cause', () => {
+    const idle = { stack: stackWith(1, { refill: 'null' }) };
+    const run = runOf(idle, { stack: stackWith(2, { refill: 'Promise' }), call: 1 }, idle);
+    expect(changesAt(momentAt(run, 1))).toMatchObject({
+      title: 'Differences from the start of the previous call',
+      list: [{ path: 'refill', before: 'null', after: 'Promise' }],
+    });
+  });
+
+  it('highlights what contains a listed change, and not what was changed back', () => {
+    const run = runOf(
+      { objects: { 0: object('Ring', { loads: 1, keys: 2 }), 1: array(['1']), 2: array([]) } },
+      { objects: { 1: array(['0']) } },
+      { objects: { 1: array(['1']), 2: array(['7']) }, kind: 'return' },
+    );
+    expect(changesAt(momentAt(run, 2)).objects).toEqual(new Set([0, 2]));
+  });
 
   it('shows a small collection whole', () => {
     expect(changesOf(array(['1']), array(['1', '2']))).toEqual([
@@ -205,18 +253,23 @@ describe('a call with a helper, which another call interrupts', () => {
     { move: out, targets: [5, 3, 3, 5, 4, 5] },
     { move: nextCall, targets: [4, 4, 4, 4, 5, 5] },
     { move: previousCall, targets: [0, 0, 0, 0, 0, 4] },
-    { move: (from: Moment) => toLine(from, 9), targets: [2, 2, 2, 2, 2, 2] },
+    { move: (from: Moment) => toLine(from, 'a.ts', 9), targets: [2, 2, 2, 2, 2, 2] },
   ])('moves to $targets', ({ move, targets }) => {
     expect(run.steps.map((_, position) => move(momentAt(run, position)))).toEqual(targets);
   });
 
   it('attributes the helper’s change to the line that called it', () => {
     expect(changesAt(momentAt(run, 3))).toMatchObject({
-      cause: 'line 1',
+      title: 'Changed by line 1',
       list: [{ path: 'this.count', before: '0', after: '1' }],
     });
-    expect(changesAt(momentAt(run, 5)).cause).toBe('line 2 and other calls');
+    expect(changesAt(momentAt(run, 5)).title).toBe('Changed by line 2 and other calls');
   });
+});
+
+it('can record more of a shortened call, unless it is endless', () => {
+  const run = { ...runOf({ skipped: 5 }, { skipped: 5, call: 1 }), isStopped: true };
+  expect([0, 1].map((position) => canRecordMore(momentAt(run, position)))).toEqual([true, false]);
 });
 
 it('names the lines of a loop, not those of the helper in which it was stopped', () => {

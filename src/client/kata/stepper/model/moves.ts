@@ -40,18 +40,18 @@ export const nextCall: Move = ({ run, position }) =>
 export const previousCall: Move = ({ run, position }) =>
   callStarts(run).findLast((start) => start < position) ?? 0;
 
-/** To the next time that a line of the current file runs or, failing that, to the last time. */
-export function toLine({ run, position, frame }: Moment, line: number): number {
+/** To the next time that a line runs or, failing that, to the last time. */
+export function toLine({ run, position }: Moment, file: string, line: number): number {
   const visits = run.steps.flatMap(({ stack }, index) => {
     const innermost = stack.at(-1);
-    return innermost?.file === frame.file && innermost.line === line ? [index] : [];
+    return innermost?.file === file && innermost.line === line ? [index] : [];
   });
   return visits.find((visit) => visit > position) ?? visits.at(-1) ?? position;
 }
 
-/** The lines of the current file that this call has run so far. */
-export function linesRun(moment: Moment): Set<number> {
+/** The lines of a file that this call has run so far. */
+export function linesRun(moment: Moment, file: string): Set<number> {
   const earlier = stepsOfCall(moment).filter((position) => position < moment.position);
   const frames = earlier.flatMap((position) => moment.run.steps[position]?.stack.at(-1) ?? []);
-  return new Set(frames.filter(({ file }) => file === moment.frame.file).map(({ line }) => line));
+  return new Set(frames.filter((frame) => frame.file === file).map(({ line }) => line));
 }

@@ -41,3 +41,10 @@ export function momentAt(run: Run, position: number): Moment {
 
 /** The positions of all steps in the moment's call. */
 export const stepsOfCall = ({ run, step }: Moment): readonly number[] => run.callSteps[step.call] ?? [];
+
+/** Whether recording the moment's call again can add steps. An endless call always gets the same ones. */
+export function canRecordMore(moment: Moment): boolean {
+  const { run, step } = moment;
+  const isEndless = run.isStopped && step.call === run.steps.at(-1)?.call;
+  return !isEndless && stepsOfCall(moment).some((position) => run.steps[position]?.skipped);
+}

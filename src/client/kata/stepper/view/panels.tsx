@@ -1,5 +1,6 @@
 import { Fragment } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Frame } from '../../../../domain/steps/recording.ts';
 import { plural } from '../../../../domain/text.ts';
 import { StaticCode, usePrinted } from '../../view/printed-code.tsx';
 import type { Change, Changes } from '../model/changes.ts';
@@ -84,40 +85,47 @@ export function CallList({
   );
 }
 
-/** The current file. It marks the current line, and the lines that this call has run. */
+/** Stops the browser from wrapping after the hyphen of `-=` or `->`. Neither occurs inside the highlighter's tags. */
+const keepOperatorsWhole = (html: string): string =>
+  html.replaceAll(/-[=>]/g, '<span class="stepper-operator">$&</span>');
+
+/** A frame's file. It marks the frame's line, and the lines that this call has run. */
 export function CodePanel({
   moment,
   onMove,
+  frame,
   text,
   onEdit,
-}: PanelProps & { text: string; onEdit: () => void }) {
-  const { file, line } = moment.frame;
+}: PanelProps & { frame: Frame; text: string; onEdit: () => void }) {
+  const { file, line } = frame;
   const html = usePrinted(file, text);
   const host = useRef<HTMLDivElement>(null);
   const lineElements = (): Element[] => [...(host.current?.querySelectorAll('.line') ?? [])];
   useLayoutEffect(() => {
-    const ran = linesRun(moment);
+    const ran = linesRun(moment, file);
     lineElements().forEach((element, index) => {
       element.ariaCurrent = index + 1 === line ? 'step' : null;
       element.toggleAttribute('data-ran', ran.has(index + 1));
     });
     keepInView(host.current?.querySelector('pre'), '[aria-current]');
-  }, [moment, html]);
+  }, [moment, frame, html]);
   const goToLine = ({ target }: MouseEvent): void => {
     const index = lineElements().findIndex((element) => element.contains(target as Node));
     const isSelecting = getSelection()?.isCollapsed === false;
-    if (!isSelecting) onMove(toLine(moment, index + 1));
+    if (!isSelecting) onMove(toLine(moment, file, index + 1));
   };
   return (
     <section class="stepper-code">
       <div class="stepper-code-head">
-        <h3>{file}</h3>
+        <h3>
+          {file} <span class="stepper-legend">ran in this call</span>
+        </h3>
         <button type="button" class="link" onClick={onEdit}>
           Edit line {line}
         </button>
       </div>
       <div class="printed" translate={false} ref={host} onClick={goToLine}>
-        <StaticCode path={file} text={text} html={html} />
+        <StaticCode path={file} text={text} html={html && keepOperatorsWhole(html)} />
       </div>
     </section>
   );
@@ -130,12 +138,15 @@ function changeText({ before, after }: Change): string {
   return `${before} → ${after ?? '(removed)'}`;
 }
 
-export function ChangeList({ changes: { cause, list } }: { changes: Changes }) {
+export function ChangeList({ changes: { title, hasBaseline, list } }: { changes: Changes }) {
+  const emptyText = hasBaseline
+    ? 'No change recorded. The state inside the test’s own objects is not recorded.'
+    : 'No earlier step to compare with.';
   return (
     <section class="stepper-changes">
-      <h3>Changed by {cause}</h3>
+      <h3>{title}</h3>
       <ul class="stepper-scroll stepper-mono" aria-label="Changes" tabIndex={0} translate={false}>
-        {list.length === 0 && <li class="soft">nothing</li>}
+        {list.length === 0 && <li class="soft">{emptyText}</li>}
         {list.slice(0, maxChanges).map((change, index) => (
           <li key={index}>
             <b>{change.path}</b>: {changeText(change)}

@@ -1,15 +1,15 @@
 import { useSignal } from '@preact/signals';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Files } from '../../../../domain/files.ts';
 import type { SourceLocation } from '../../../../domain/report.ts';
-import type { Recording } from '../../../../domain/steps/recording.ts';
+import type { Frame, Recording } from '../../../../domain/steps/recording.ts';
 import { Button } from '../../../../figures/parts/button.tsx';
 import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
 import { useKeys } from '../../../../figures/parts/use-keys.ts';
 import { changesAt } from '../model/changes.ts';
 import { back, backOver, forward, nextCall, out, over, previousCall, type Move } from '../model/moves.ts';
 import { preview } from '../model/preview.ts';
-import { indexRecording, momentAt, stepsOfCall, type Moment } from '../model/run.ts';
+import { canRecordMore, indexRecording, momentAt, type Moment } from '../model/run.ts';
 import { ObjectDiagram } from './object-diagram.tsx';
 import { CallList, ChangeList, CodePanel, PrintedLines } from './panels.tsx';
 import { Variables } from './variables.tsx';
@@ -62,7 +62,10 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
   const position = useSignal(run.openAt);
   const moment = useMemo(() => momentAt(run, position.value), [run, position.value]);
   const changes = useMemo(() => changesAt(moment), [moment]);
+  const [clickedFrame, setClickedFrame] = useState<Frame>();
+  const frame = moment.step.stack.find((each) => each === clickedFrame) ?? moment.frame;
   const moveTo = (to: number): void => {
+    if (to !== position.peek()) setClickedFrame(undefined);
     position.value = to;
   };
   const root = useKeys((event) => {
@@ -76,10 +79,9 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
     if (document.activeElement === document.body)
       root.current?.querySelector('input')?.focus({ preventScroll: true });
   });
-  const { file, line } = moment.frame;
+  const { file, line } = frame;
   const { skipped } = moment.step;
   const gap = skipped ? `, after ${skipped} left out` : '';
-  const isShortened = stepsOfCall(moment).some((index) => run.steps[index]?.skipped);
   const callNumber = run.calls[moment.step.call]?.number ?? 0;
   const status = `Step ${moment.position + 1} of ${run.steps.length}${gap}: ${describeStep(moment)}`;
   // The buttons are never disabled: a disabled button would lose the focus.
@@ -103,7 +105,7 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
       {run.cut && (
         <p class="stepper-cut soft">
           {run.cut}{' '}
-          {isShortened && callNumber !== requestedCall && (
+          {canRecordMore(moment) && callNumber !== requestedCall && (
             <button type="button" class="link" onClick={() => onRecord(callNumber)}>
               Record more of this call
             </button>
@@ -114,13 +116,14 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
         <CodePanel
           moment={moment}
           onMove={moveTo}
+          frame={frame}
           text={files[file] ?? ''}
           onEdit={() => onEdit({ file, line, column: 1 })}
         />
         {run.labels.size > 0 && <ObjectDiagram moment={moment} changes={changes} onMove={moveTo} />}
         <div class="stepper-state">
           <ChangeList changes={changes} />
-          <Variables moment={moment} changes={changes} />
+          <Variables moment={moment} changes={changes} selected={frame} onSelect={setClickedFrame} />
         </div>
         <div class="stepper-test">
           <CallList onRecord={onRecord} moment={moment} onMove={moveTo} />

@@ -15,14 +15,21 @@ interface Tree {
   setExpanded: (path: string, isExpanded: boolean) => void;
 }
 
+interface VariablesProps extends Pick<Tree, 'moment' | 'changes'> {
+  /** The frame whose code and fields are shown. */
+  selected: Frame;
+  onSelect: (frame: Frame) => void;
+}
+
 /** The call stack, innermost first, with each function's variables, and then the fields of `this`. */
-export function Variables({ moment, changes }: Pick<Tree, 'moment' | 'changes'>) {
+export function Variables({ moment, changes, selected, onSelect }: VariablesProps) {
   const [expanded, setAllExpanded] = useState<Tree['expanded']>(new Map());
   const setExpanded: Tree['setExpanded'] = (path, isExpanded) =>
     setAllExpanded(new Map(expanded).set(path, isExpanded));
   const tree = { moment, changes, expanded, setExpanded };
   const { stack, result, kind, omittedFrames = 0 } = moment.step;
-  const receiver = stack.flatMap(({ variables }) => variables).findLast(isReceiver);
+  const upToSelected = stack.slice(0, stack.indexOf(selected) + 1);
+  const receiver = upToSelected.flatMap(({ variables }) => variables).findLast(isReceiver);
   const receiverRef = refOf(receiver?.[1]);
   const fields = receiverRef === undefined ? undefined : moment.heap(receiverRef);
   const variablesOf = (frame: Frame): Entry[] => {
@@ -45,10 +52,12 @@ export function Variables({ moment, changes }: Pick<Tree, 'moment' | 'changes'>)
             <Fragment key={frame.id}>
               {frame === stack[0] && omittedFrames > 0 && <p class="soft">… {omittedFrames} more callers</p>}
               <h4>
-                {frame.name}{' '}
-                <span>
-                  {frame.file}, line {frame.line}
-                </span>
+                <button type="button" aria-current={frame === selected} onClick={() => onSelect(frame)}>
+                  {frame.name}{' '}
+                  <span>
+                    {frame.file}, line {frame.line}
+                  </span>
+                </button>
               </h4>
               <ul>
                 {variablesOf(frame).map((entry, index) => (
@@ -109,10 +118,7 @@ function Row({ tree, entry, path, opensIfSmall = false }: RowProps & { entry: En
   const canExpand = state !== undefined && (isLinked || !isWhole);
   const isSmall = state?.kind !== 'object' && (state?.entries.length ?? 0) <= fewEntries;
   const isExpanded = canExpand && (expanded.get(path) ?? (opensIfSmall && isSmall && !isLinked));
-  const oldState = ref === undefined || isLinked ? undefined : changes.earlier.heap(ref);
-  const hasNewContents =
-    oldState && (oldState !== state || preview(changes.earlier, value, previewRoom).text !== text);
-  const isChanged = changes.entries.has(entry) || hasNewContents;
+  const isChanged = changes.entries.has(entry) || (ref !== undefined && changes.objects.has(ref));
   const alias = ref === undefined || isLinked ? undefined : moment.paths.get(ref);
   const content = (
     <>
