@@ -16,7 +16,7 @@ interface Tree {
 }
 
 interface VariablesProps extends Pick<Tree, 'moment' | 'changes'> {
-  /** The frame whose code and fields are shown. */
+  /** The frame whose code is shown. */
   selected: Frame;
   onSelect: (frame: Frame) => void;
 }
@@ -28,8 +28,7 @@ export function Variables({ moment, changes, selected, onSelect }: VariablesProp
     setAllExpanded(new Map(expanded).set(path, isExpanded));
   const tree = { moment, changes, expanded, setExpanded };
   const { stack, result, kind, omittedFrames = 0 } = moment.step;
-  const upToSelected = stack.slice(0, stack.indexOf(selected) + 1);
-  const receiver = upToSelected.flatMap(({ variables }) => variables).findLast(isReceiver);
+  const receiver = stack.flatMap(({ variables }) => variables).findLast(isReceiver);
   const receiverRef = refOf(receiver?.[1]);
   const fields = receiverRef === undefined ? undefined : moment.heap(receiverRef);
   const variablesOf = (frame: Frame): Entry[] => {
