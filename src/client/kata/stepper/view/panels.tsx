@@ -140,7 +140,7 @@ function changeText({ before, after }: Change): string {
 
 export function ChangeList({ changes: { title, hasBaseline, list } }: { changes: Changes }) {
   const emptyText = hasBaseline
-    ? 'No change recorded. The state inside the test’s own objects is not recorded.'
+    ? 'No change recorded. Writes to the test’s own objects may not show.'
     : 'No earlier step to compare with.';
   return (
     <section class="stepper-changes">
