@@ -60,7 +60,7 @@ test('an endless loop names its line and its cycle, and the stepper leads to the
   await press(stepper, 'Edit line 7');
   await page.keyboard.insertText('first.next = null;');
   await press(page, 'Step through');
-  await expect(stepper).toContainText(/You have edited your code.*This test passes now\.$/);
+  await expect(stepper).toContainText(/You have edited your code.*This test passes now/);
 });
 
 test('a replay’s event leads into its handler and back', async ({ page }) => {

@@ -161,11 +161,11 @@ function explainMismatch(
   const cause = stage?.tests.length ? undefined : (death ?? stage?.failures[0]);
   if (!test) return cause?.message ?? 'This test no longer exists. Run the tests again.';
   if (test.outcome === 'passed')
-    return 'This test passes now. If your code is unchanged, it depends on an earlier test, on random numbers or on the real time.';
+    return 'This test passes now. Either your code has changed, or it depends on an earlier test, on random numbers or on the real time.';
   if (test.outcome === 'timeout') return mayHang(failure) ? tooLong : refusals.stuck;
   if (test.outcome === 'crashed') return 'This test crashes the runtime before its steps can be recorded.';
   if (wasShrinking(failure) || test.failures.some((other) => isSameFailure(failure, other))) return undefined;
-  return 'This test fails differently now. If your code is unchanged, it depends on an earlier test, on random numbers or on the real time.';
+  return 'This test fails differently now. Either your code has changed, or it depends on an earlier test, on random numbers or on the real time.';
 }
 
 function describeCut({ calls, callCount, steps }: RawRecording): string | undefined {

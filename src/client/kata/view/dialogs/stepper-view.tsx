@@ -25,9 +25,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   const { loaded, error } = useLazy('The stepper', () => import('../../stepper/view/stepper.tsx'));
   const { result, retry } = useSteps(workspace, request);
   const stale = workspace.derived.stale[request.kind].value;
-  const fullReason = result && 'reason' in result ? result.reason : undefined;
-  // The recorder does not know about edits, which already explain another outcome.
-  const reason = stale ? fullReason?.replace(/ If your code is unchanged.*/, '') : fullReason;
+  const reason = result && 'reason' in result ? result.reason : undefined;
   const progress = workspace.verdicts.grading.value
     ? 'Waiting for the tests to finish…'
     : workspace.python?.status.value || 'Recording the test…';
