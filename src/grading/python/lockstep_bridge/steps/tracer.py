@@ -142,7 +142,7 @@ def _on_throw(code: CodeType, _offset: int, error: BaseException) -> None:
 def _resume(frame: FrameType) -> None:
     invocation = _suspended.pop(id(frame), None) or Invocation(next(_ids), None, False)
     if _stack and not invocation.is_first:
-        invocation.call = _stack[-1][1].call  # A stored generator works for whoever resumes it.
+        invocation.call = _stack[-1][1].call  # A generator belongs to the call that resumes it.
     _stack.append((frame, invocation))
 
 
