@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { dayMs } from '../awkward-data.ts';
+import { run, type TestWorkload } from '../handlers-fixture.ts';
+import { collidingNames } from './ids.ts';
+import { churnAtLimit, rangeEnds } from './limits.ts';
+import { crossDeadline, outageLengths, skipTo, trickle, unevenTraffic } from './time.ts';
+
+const settleMs = 2_000;
+
+/** Plays a story's `setup`, and returns the times at which it called `mark`. */
+async function timesOf(
+  setup: (world: Parameters<TestWorkload>[0], mark: () => Promise<unknown>) => Promise<void>,
+) {
+  let times: number[] = [];
+  const workload: TestWorkload = (world) => {
+    const start = world.now();
+    const mark = () => Promise.resolve(times.push(world.now() - start));
+    const story = {
+      setup() {
+        times = [];
+        return setup(world, mark);
+      },
+    };
+    return { settleMs, arrivals: {}, stories: { story } };
+  };
+  await run({ parts: {}, handlers: () => ({}), workload, explore: { pauseMs: 500 } });
+  return times;
+}
+
+it('gives the ends of a range, and 0 only if it is inside', () => {
+  expect(rangeEnds(-90, 90)).toEqual([-90, -89, 0, 89, 90]);
+  expect(rangeEnds(1, 2)).toEqual([1, 2]);
+});
+
+it('churns without exceeding the limit', async () => {
+  const steps: string[] = [];
+  const step = (sign: string) => (index: number) => Promise.resolve(steps.push(`${sign}${index}`));
+  await churnAtLimit({ limit: 2, rounds: 2, add: step('+'), remove: step('-') });
+  expect(steps).toEqual(['+0', '+1', '-0', '+2', '-1', '+3']);
+});
+
+it.each([100, 6_000, dayMs])('skips exactly %i ms', async (ms) => {
+  const times = await timesOf(async (world, mark) => {
+    await skipTo(world, world.now() + ms, settleMs);
+    await mark();
+  });
+  expect(times).toEqual([ms]);
+});
+
+it('checks just before a deadline, and after the allowed delay and the settling time', async () => {
+  const [before, after] = await timesOf((world, mark) =>
+    crossDeadline(world, { at: world.now() + dayMs, settleMs, lateMs: 60_000, before: mark, after: mark }),
+  );
+  expect(before).toBe(dayMs - 1_000);
+  expect(after).toBeGreaterThan(dayMs + 60_000 + settleMs);
+});
+
+it('trickles without waiting for slow answers', async () => {
+  const times = await timesOf((world, mark) =>
+    trickle(world, { everyMs: 100, forMs: 300 }, () => mark().then(() => world.sleep(1_000))),
+  );
+  expect(times).toEqual([0, 100, 200]);
+});
+
+it.each([3, 10, 25])('keeps uneven traffic just under a limit of %i', async (limit) => {
+  const times = await timesOf((world, mark) =>
+    unevenTraffic(world, { limit, windowMs: 1_000, windows: 4 }, mark),
+  );
+  const spans = times.slice(limit).map((time, index) => time - Number(times[index]));
+  expect(times).toHaveLength(4 * limit);
+  expect(Math.min(...spans)).toBeGreaterThan(1_050);
+  expect(Math.max(...spans)).toBeLessThan(1_100);
+  expect(new Set(times).size).toBeLessThan(times.length);
+});
+
+it('includes short outages', () => {
+  expect(outageLengths(4_000)).toEqual([63, 250, 1_000, 4_000]);
+});
+
+it.each(['', ':', '/'])('has different names that collide when joined with “%s”', (separator) => {
+  const [one, other] = collidingNames([separator]).flat();
+  expect(one).not.toEqual(other);
+  expect(one.join(separator)).toBe(other.join(separator));
+});
