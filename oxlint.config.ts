@@ -109,7 +109,7 @@ export default defineConfig({
   ignorePatterns: [
     'katas/*/impostors/**',
     'content/challenges/*/{before,handlers}.ts',
-    'content/challenges/*/*/*.ts',
+    'content/challenges/*/{impostors,references}/*.ts',
     'src/cli/templates/{handlers,review}/**',
     '**/*.d.ts',
   ],

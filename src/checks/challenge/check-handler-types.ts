@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { toPosixPath } from '../../domain/text.ts';
 import { designTypesFile, handlerTypes } from '../../lab/challenge/handler-types.ts';
 import { handlerGlobals } from '../../lab/handlers/globals/declarations.ts';
@@ -6,11 +5,12 @@ import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { checkSources, type VirtualFile } from '../kata/rules/typecheck.ts';
 
 /** Type-checks the workload, and each reference's handlers against its own design, as the editor does. */
-export function checkHandlerTypes({ dir, challenge, references }: LoadedChallenge): string[] {
+export function checkHandlerTypes({ dir, challenge, references, workloadFiles }: LoadedChallenge): string[] {
   const pathOf = (file: string): string => toPosixPath(`${dir}/${file}`);
   const workload = new Map<string, VirtualFile>();
-  for (const file of ['api.ts', 'workload.ts'])
-    workload.set(pathOf(file), { text: readFileSync(pathOf(file), 'utf8'), label: `\`${file}` });
+  const sources = { 'api.ts': challenge.handlers?.api ?? '', ...workloadFiles };
+  for (const [file, text] of Object.entries(sources))
+    workload.set(pathOf(file), { text, label: `\`${file}` });
 
   // Handlers have other globals than the workload, so they are a program of their own.
   const designs = new Map<string, VirtualFile>();

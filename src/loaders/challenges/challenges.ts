@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { awaitAll, CourseError } from '../../domain/course-error.ts';
+import type { Files } from '../../domain/files.ts';
 import { compareEffort } from '../../domain/kata/next-kata.ts';
 import { findBrokenRules } from '../../lab/challenge/admit.ts';
 import { withKinds } from '../../lab/challenge/rules.ts';
@@ -42,7 +43,7 @@ import { displayPath, folderError } from '../problems.ts';
 import { root } from '../root.ts';
 import { splitHints } from './challenge-texts.ts';
 import { completeExamples } from './example-inputs.ts';
-import { deriveHandlers, readHandlerCode } from './handler-files.ts';
+import { deriveHandlers, readHandlerCode, readWorkloadFiles } from './handler-files.ts';
 import { findMutantListProblems, harmlessMutantsSchema, type HarmlessMutants } from './harmless-mutants.ts';
 import { findIncidentProblems, findReviewProblems } from './investigation-files.ts';
 
@@ -56,6 +57,8 @@ export interface LoadedChallenge {
   scenarios: Scenario[];
   references: Reference[];
   impostors: Impostor[];
+  /** The sources of the workload, by path. Empty without handlers. */
+  workloadFiles: Files;
   /** Undefined without `tricks.yaml`. */
   soundTricks?: Record<string, string> | undefined;
   /** Undefined without `mutants.yaml`. */
@@ -132,7 +135,8 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
   if (!file || !hidden || !passing || !failing) throw error();
 
   const { handlers: rules, ...rest } = file.handlers ? withStandardPalette(file) : file;
-  const code = rules && { ...rules, ...(await readHandlerCode(readText, problems)) };
+  const workloadFiles = rules ? await readWorkloadFiles(dir, readText) : {};
+  const code = rules && { ...rules, ...(await readHandlerCode(workloadFiles, readText, problems)) };
   const handlers = code && {
     ...code,
     examples: await completeExamples(file, code.api, examples ?? {}, problems),
@@ -212,5 +216,15 @@ export async function loadChallenge(slug: string, dir = join(challengesDir, slug
     impostors.push({ ...(await derive('impostors', name, { from, parts, handlers: edits })), ...claim });
   }
   if (problems.length > 0) throw error();
-  return { dir, challenge, scenarios, references, impostors, soundTricks, harmlessMutants, ...texts };
+  return {
+    dir,
+    challenge,
+    scenarios,
+    references,
+    impostors,
+    workloadFiles,
+    soundTricks,
+    harmlessMutants,
+    ...texts,
+  };
 }

@@ -17,7 +17,7 @@ it('bundles what a workload uses of `lockstep/lab`, also from under `node_module
     import type { Api } from './api.ts';
     export default (world: World<Api>) => twice(21);`;
   const problems: string[] = [];
-  const code = await bundleWorkload(source, problems, join(folder, 'index.ts'));
+  const code = await bundleWorkload({ 'workload.ts': source }, problems, join(folder, 'index.ts'));
   expect(problems).toEqual([]);
   expect(runInNewContext(`${code};module.exports.default()`, { module: {} })).toBe(42);
   expect(code).not.toContain('unused');
@@ -25,7 +25,10 @@ it('bundles what a workload uses of `lockstep/lab`, also from under `node_module
 
 it.each(['./api.ts', 'node:fs', 'lockstep/kit', 'zod'])('rejects a value from `%s`', async (path) => {
   const problems: string[] = [];
-  await bundleWorkload(`\nimport { value } from '${path}';\nexport default value;`, problems);
+  await bundleWorkload(
+    { 'workload.ts': `\nimport { value } from '${path}';\nexport default value;` },
+    problems,
+  );
   expect(problems).toEqual([
     expect.stringContaining(
       '`workload.ts:2` does not compile: it may import values only from `lockstep/lab`',
@@ -35,6 +38,32 @@ it.each(['./api.ts', 'node:fs', 'lockstep/kit', 'zod'])('rejects a value from `%
 
 it('names a value that `lockstep/lab` does not export', async () => {
   const problems: string[] = [];
-  await bundleWorkload(`import { nothing } from 'lockstep/lab';\nexport default nothing;`, problems);
+  await bundleWorkload(
+    { 'workload.ts': `import { nothing } from 'lockstep/lab';\nexport default nothing;` },
+    problems,
+  );
   expect(problems).toEqual([expect.stringMatching(/^`workload.ts:1` does not compile: .*"nothing"/)]);
+});
+
+it('bundles the files in `workload/`', async () => {
+  const files = {
+    'workload.ts': "export { twoMinutes as default } from './workload/stories.ts';",
+    'workload/stories.ts': "import { minuteMs } from './model';\nexport const twoMinutes = 2 * minuteMs;",
+    'workload/model.ts': "export { minuteMs } from 'lockstep/lab';",
+  };
+  const code = await bundleWorkload(files, []);
+  expect(runInNewContext(`${code};module.exports.default`, { module: {} })).toBe(120_000);
+});
+
+it.each([
+  ['../references/rows.ts', 'it may import values only from'],
+  ['./modle.ts', 'there is no TypeScript file `workload/modle.ts`'],
+])('names the file in `workload/` that imports `%s`', async (path, cause) => {
+  const files = {
+    'workload.ts': "export * from './workload/stories.ts';",
+    'workload/stories.ts': `export * from '${path}';`,
+  };
+  const problems: string[] = [];
+  await bundleWorkload(files, problems);
+  expect(problems).toEqual([expect.stringContaining(`\`workload/stories.ts:1\` does not compile: ${cause}`)]);
 });
