@@ -140,6 +140,11 @@ export class HandlerRun {
     return this.#script.stories ?? {};
   }
 
+  /** Whether either step of a race in this story may start first. */
+  get allowsAnyOrder(): boolean {
+    return this.#story?.anyOrder ?? this.#script.anyOrder ?? false;
+  }
+
   get hasFailed(): boolean {
     return this.#stop !== undefined || this.#users.breaches.size > 0;
   }

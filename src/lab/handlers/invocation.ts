@@ -26,7 +26,7 @@ export interface FaultInjector {
   readonly injected: readonly FaultKind[];
   readonly steps: readonly Step[];
   /** See `World.race`. */
-  race(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void>;
+  race(first: () => Promise<unknown>, second?: () => Promise<unknown>): Promise<void>;
   send(invocation: Invocation, step: Step, task: Task, done: Done): void;
 }
 

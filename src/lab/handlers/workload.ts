@@ -61,7 +61,7 @@ export interface World<Api> {
   fail(invariant: string, message: string, evidence: readonly Exchange[], at?: number): void;
   /**
    * From here to the end of the story, the search tries every fault at every call. `second` starts when a call is held
-   * up, or else after `first`. Outside a search, both start at once.
+   * up, or else after `first`. With `anyOrder`, they also change places. Outside a search, both start at once.
    */
   race(first: () => Promise<unknown>, second?: () => Promise<unknown>): Promise<void>;
   /** Starts `work` while no queue has a free worker for `ms`, so that its messages form mixed batches. */
@@ -87,6 +87,8 @@ export interface Story {
   play?(): Promise<unknown>;
   /** Limits the search to these faults, if `setup` is too slow to repeat for all. */
   faults?: readonly FaultKind[];
+  /** Replaces the workload's `anyOrder`. Set it to false if the second step of a race relies on the first. */
+  anyOrder?: boolean;
 }
 
 /** A method of a third party. It runs when the call has been served, whether or not the caller still waits. */
@@ -110,6 +112,11 @@ export interface Script<ThirdParties> {
   arrivals: Record<string, (key: number) => Promise<unknown>>;
   /** For a scenario with `explore`, by title. The learner sees the title of a story that fails. */
   stories?: Record<string, Story>;
+  /**
+   * Says that either step of a race may start first. The search then tries every fault in both orders, and also starts
+   * both steps at once.
+   */
+  anyOrder?: boolean;
   /** By the ID of each external service. */
   thirdParties?: {
     [Id in keyof ThirdParties]: {

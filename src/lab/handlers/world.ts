@@ -61,10 +61,10 @@ export function createWorld(
     fail: (invariant, message, evidence, at) =>
       users.fail(invariant, message, evidence as readonly Trail[], at),
 
-    async race(first, second = () => Promise.resolve()) {
+    async race(first, second) {
       expectPart('race', true);
       if (injector) await injector.race(first, second);
-      else await Promise.all([first(), second()]);
+      else await Promise.all([first(), second?.()]);
     },
 
     async withBusyWorkers(ms, work) {

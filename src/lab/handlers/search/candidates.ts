@@ -2,11 +2,12 @@
 import type { Invocation } from '../invocation.ts';
 import type { FaultKind } from '../workload.ts';
 import { faultKinds, faultRules, secondFaults } from './faults.ts';
-import type { Plan, SentCall } from './injector.ts';
+import type { Plan, RaceOrder, SentCall } from './injector.ts';
 
 /** A history that has not been tried yet. */
 export interface Candidate {
   story: string;
+  order: RaceOrder;
   plan: Plan;
   /** How many calls the story makes without this fault. */
   length: number;
@@ -26,10 +27,13 @@ export function isShorter(a: Candidate, b: Candidate): boolean {
   return (a.plan.size - b.plan.size || a.length - b.length) < 0;
 }
 
+export function withoutFaults(story: string, order: RaceOrder = 'written'): Candidate {
+  return { story, order, plan: new Map(), length: 0, repetition: 0 };
+}
+
 /** Every fault at every call of a history without faults. */
-export function withFirstFault(story: string, calls: readonly SentCall[]): Candidate[] {
-  const parent = { story, plan: new Map(), length: calls.length, repetition: 0 };
-  return extend(parent, withoutIdleJobs(calls), faultKinds);
+export function withFirstFault(parent: Candidate, calls: readonly SentCall[]): Candidate[] {
+  return extend({ ...parent, length: calls.length }, withoutIdleJobs(calls), faultKinds);
 }
 
 /**

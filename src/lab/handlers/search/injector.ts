@@ -13,6 +13,11 @@ import type { CallFacts } from './faults.ts';
 /** By the index of a call. Runs are deterministic, so two histories are the same up to their first different fault. */
 export type Plan = ReadonlyMap<number, FaultKind>;
 
+/** How the two steps of each race start. */
+export type RaceOrder = 'written' | 'reversed' | 'simultaneous';
+
+type RaceStep = () => Promise<unknown>;
+
 /** A task that a handler has sent, at which a fault can be injected. */
 export interface SentCall extends CallFacts {
   index: number;
@@ -36,14 +41,18 @@ export class Injector implements FaultInjector {
   readonly calls: SentCall[] = [];
   readonly injected: FaultKind[] = [];
   readonly steps: Step[] = [];
+  /** The orders in which the races so far could differ from the written one. */
+  readonly otherOrders = new Set<RaceOrder>();
   readonly pauseMs: number;
+  readonly #order: RaceOrder;
   readonly #plan: Pick<Plan, 'get'>;
   readonly #pause: string;
   #isArmed = false;
   #outage: { of: ComponentState; until: number } | undefined;
   #startRival: (() => void) | undefined;
 
-  constructor(plan: Pick<Plan, 'get'>, pauseMs: number) {
+  constructor(plan: Pick<Plan, 'get'>, pauseMs: number, order: RaceOrder = 'written') {
+    this.#order = order;
     this.#plan = plan;
     this.pauseMs = pauseMs;
     this.#pause = formatDuration(pauseMs);
@@ -59,7 +68,14 @@ export class Injector implements FaultInjector {
     for (const list of [this.calls, this.injected, this.steps]) list.length = 0;
   }
 
-  async race(first: () => Promise<unknown>, second: () => Promise<unknown>): Promise<void> {
+  race(first: RaceStep, second?: RaceStep): Promise<void> {
+    if (!second) return this.#race(first, () => Promise.resolve());
+    if (second !== first) this.otherOrders.add('reversed');
+    this.otherOrders.add('simultaneous');
+    return this.#order === 'reversed' ? this.#race(second, first) : this.#race(first, second);
+  }
+
+  async #race(first: RaceStep, second: RaceStep): Promise<void> {
     let rival: Promise<unknown> | undefined;
     const startRival = (): void => {
       rival ??= second();
@@ -68,7 +84,9 @@ export class Injector implements FaultInjector {
     };
     this.arm();
     this.#startRival = startRival;
-    await first();
+    const leader = first();
+    if (this.#order === 'simultaneous') startRival();
+    await leader;
     startRival();
     await rival;
   }

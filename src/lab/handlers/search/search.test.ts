@@ -192,6 +192,52 @@ test.each(faultKinds)('the fault `%s` finds a mistake, and its story shows it', 
   expect(story?.line).toBeUndefined();
 });
 
+describe('the order of a race', () => {
+  /** Two different steps write 1 and 2, and the higher value must remain. */
+  function raising(options: { anyOrder?: boolean }, story: Story = {}): TestWorkload {
+    return (world) => {
+      const write = (n: number) => () => world.call('write', n);
+      async function audit(): Promise<void> {
+        const last = await world.call('read', {});
+        if (last.output !== 2) world.fail('lowered', 'The lower value has won.', [last]);
+      }
+      const play = () => world.race(write(2), write(1));
+      return { ...options, arrivals: {}, stories: { Raise: { play, faults: ['pause'], ...story } }, audit };
+    };
+  }
+  const raise: Handler = async (n, { db }) => {
+    if (Number(await read({}, { db })) < n) await db.counts.put({ id: 1, n });
+  };
+
+  test('is also reversed with `anyOrder`, which finds a mistake that needs the second step to be held up', async () => {
+    // The first step is slow, so that it also wins if both start at once.
+    const write: Handler = async (n, context) => {
+      if (n === 2) for (let count = 0; count < 20; count += 1) await read({}, context);
+      await raise(n, context);
+    };
+    const { broken, text } = await search({ write }, { workload: raising({ anyOrder: true }) });
+    expect(broken).toEqual(['lowered']);
+    expect(text).toMatch(/write\(1\)[^]*held up for 500 ms/);
+  });
+
+  test.each([
+    ['by default', raising({})],
+    ['in a story that opts out', raising({ anyOrder: true }, { anyOrder: false })],
+  ])('is only the written one %s', async (_, workload) => {
+    expect(await search({ write: raise }, { workload })).toMatchObject({ met: true, histories: 4 });
+  });
+
+  test('is not reversed if both steps are the same function', async () => {
+    const result = await search({ write: once }, { workload: counting({ anyOrder: true }) });
+    expect(result).toMatchObject({ met: true, histories: 22 });
+  });
+
+  test('is also simultaneous with `anyOrder`, which needs no fault', async () => {
+    const workload = counting({ anyOrder: true, faults: [] });
+    expect((await search(flawed.pause.handlers, { workload })).broken).toEqual(['lost']);
+  });
+});
+
 test('a late write can undo a later one, but a late commit cannot', async () => {
   const workload: TestWorkload = (world) => ({
     arrivals: {},
@@ -247,7 +293,7 @@ test('a design with very many calls gets a bounded search, which tries every lin
   // Large values count as much work, but take little real time.
   const talk = async ({ cache }: Stored): Promise<void> => {
     await cache.set('large', 'x'.repeat(900_000));
-    for (let count = 0; count < 20; count += 1) await cache.get('large');
+    for (let count = 0; count < 30; count += 1) await cache.get('large');
   };
   const parts = { cache: {} };
   const after = (last: Handler): Handlers => ({
@@ -257,6 +303,23 @@ test('a design with very many calls gets a bounded search, which tries every lin
   expect(sound.met).toBe(true);
   expect(sound.skipped).toBeGreaterThan(0);
   expect((await search(after(increment), { parts })).broken).toEqual(['twice']);
+});
+
+test('a story with a lot of data takes no histories from the others', async () => {
+  const workload: TestWorkload = (world) => {
+    const script = counting()(world);
+    const setup = () => world.call('read', { isLarge: true });
+    return { ...script, stories: { Large: { setup }, ...script.stories } };
+  };
+  const readMuch: Handler = async ({ isLarge }, context) => {
+    if (isLarge) {
+      await context.cache.set('large', 'x'.repeat(900_000));
+      for (let count = 0; count < 9_000; count += 1) await context.cache.get('large');
+    }
+    return read({}, context);
+  };
+  const result = await search({ write: once, read: readMuch }, { workload, parts: { cache: {} } });
+  expect(result).toMatchObject({ met: true, histories: 22, skipped: 0 });
 });
 
 test('the runs of a job that find nothing new are searched once', async () => {

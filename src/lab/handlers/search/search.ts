@@ -7,15 +7,22 @@ import {
   isShorter,
   siteOf,
   withFirstFault,
+  withoutFaults,
   withSecondFault,
   type Candidate,
 } from './candidates.ts';
 import { faultKinds } from './faults.ts';
 import { Injector } from './injector.ts';
 
-/** No history with a fault starts after this many slices of work. Those without one are all tried. */
-const budgetSlices = 100;
-export const maxSearchSlices = 200;
+/**
+ * The slices of work for the histories with no, one and two faults. Each round has its own, so that a story with a lot of
+ * data takes nothing from the faults of the others.
+ */
+const roundBudgets = [Infinity, 300, 100];
+export const maxSearchSlices = 700;
+
+/** No history with a fault starts after this many slices, so that the last one can finish. */
+const lastStartSlice = maxSearchSlices - 100;
 
 /** Building a deployment takes about as long as this many events. */
 const workPerHistory = 100;
@@ -33,21 +40,26 @@ export async function* search(
   const { stories } = shown;
   const titles = Object.keys(stories);
   if (titles.length === 0) throw new Error('A scenario with `explore` needs `stories` in `workload.ts`.');
-  const knownSites = new Map(titles.map((story) => [story, new Set<string>()]));
-  let pending = titles.map((story): Candidate => ({ story, plan: new Map(), length: 0, repetition: 0 }));
+  /** By order and story. */
+  const knownSites = new Map<string, Set<string>>();
+  /** By the number of faults: the slice in which that round began. */
+  const roundStarts: number[] = [];
+  let pending = titles.map((story) => withoutFaults(story));
   let failed: Candidate | undefined;
   let histories = 0;
   let progress = 0;
 
   for (let candidate = pending[0]; candidate; candidate = pending[0]) {
-    const { story, plan } = candidate;
-    if (plan.size > 0 && meter.slices >= budgetSlices) break;
+    const { story, order, plan } = candidate;
+    const roundStart = (roundStarts[plan.size] ??= meter.slices);
+    const budgetUsed = (meter.slices - roundStart) / (roundBudgets[plan.size] as number);
+    if (plan.size > 0 && (budgetUsed >= 1 || meter.slices >= lastStartSlice)) break;
     pending.shift();
-    const injector = new Injector(plan, pauseMs);
+    const injector = new Injector(plan, pauseMs, order);
     const run = prepare(story, injector);
     meter.work += workPerHistory;
     const done = plan.size > 0 ? histories / (histories + pending.length + 1) : 0;
-    progress = Math.min(1, Math.max(progress, done, meter.slices / budgetSlices));
+    progress = Math.max(progress, done);
     for await (const _ of run.play()) yield progress;
     histories += 1;
     if (!failed || run.hasFailed) shown = run;
@@ -57,10 +69,14 @@ export async function* search(
       failed = current;
       pending = pending.filter((other) => isShorter(other, current));
     }
-    if (failed || plan.size > 1) continue;
-    const sites = knownSites.get(story) as Set<string>;
+    if (failed || plan.size > 1 || order === 'simultaneous') continue;
+    if (plan.size === 0 && order === 'written' && run.allowsAnyOrder)
+      pending.unshift(...[...injector.otherOrders].map((other) => withoutFaults(story, other)));
+    const sites = knownSites.get(`${order} ${story}`) ?? new Set();
+    knownSites.set(`${order} ${story}`, sites);
     const { calls } = injector;
-    const next = plan.size === 0 ? withFirstFault(story, calls) : withSecondFault(candidate, calls, sites);
+    const next =
+      plan.size === 0 ? withFirstFault(candidate, calls) : withSecondFault(candidate, calls, sites);
     for (const call of calls) sites.add(siteOf(call));
     const { faults = faultKinds } = stories[story] ?? {};
     const wanted = next.filter((each) => [...each.plan.values()].every((fault) => faults.includes(fault)));

@@ -4,7 +4,7 @@ import type { Move } from '../../model/handler-findings.ts';
 import { HandlerRun, type Code } from '../handler-run.ts';
 import { WorkMeter } from '../work-meter.ts';
 import type { FaultKind } from '../workload.ts';
-import { withFirstFault, withoutIdleJobs } from './candidates.ts';
+import { withFirstFault, withoutFaults, withoutIdleJobs } from './candidates.ts';
 import { faultKinds } from './faults.ts';
 import { Injector, type Plan } from './injector.ts';
 import { maxSearchSlices } from './search.ts';
@@ -30,7 +30,7 @@ export async function* survey(
   const told = calm.run.tellHistory(story, withoutIdleJobs(calls));
 
   const { faults = faultKinds } = written;
-  const candidates = withFirstFault(story, calls);
+  const candidates = withFirstFault(withoutFaults(story), calls);
   const moves: Move[] = [];
   for (const { plan } of candidates) {
     const [[call, fault]] = [...plan] as [[number, FaultKind]];
