@@ -22,10 +22,19 @@ export async function openCache(name: string, version: string = ownVersion()): P
   const file = join(courseRoot, '.cache', `${name}.json`);
   const unused = await readEntries(file, version);
   const used = new Map<string, unknown>();
+  /** Work in progress, which a second caller with the same inputs waits for. */
+  const running = new Map<string, unknown>();
   return {
     memoize: async (inputs, work) => {
       const key = hash(JSON.stringify(inputs));
-      if (!used.has(key)) used.set(key, unused.has(key) ? unused.get(key) : await work());
+      if (!used.has(key)) {
+        if (!running.has(key)) running.set(key, unused.has(key) ? unused.get(key) : work());
+        try {
+          used.set(key, await running.get(key));
+        } finally {
+          running.delete(key);
+        }
+      }
       unused.delete(key);
       return used.get(key) as Awaited<ReturnType<typeof work>>;
     },

@@ -5,6 +5,7 @@ export interface CommandOptions {
   lang?: string;
   quick?: boolean;
   skipMutants?: boolean;
+  strict?: boolean;
   handlers?: boolean;
   review?: boolean;
   incident?: boolean;

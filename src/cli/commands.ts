@@ -184,6 +184,7 @@ const challengeCommands: CommandTable = {
     options: [
       option('--quick', 'run the references on one seed instead of five'),
       option('--skip-mutants', 'try no mutants of the references, which take minutes'),
+      option('--strict', 'treat warnings as failures'),
       jsonOption,
     ],
     run: async (slugs, options) =>

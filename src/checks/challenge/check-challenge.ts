@@ -14,6 +14,7 @@ import type { Challenge, Impostor, Parts, Reference, Scenario } from '../../lab/
 import type { Design } from '../../lab/model/design.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import type { CheckResult } from '../check-results.ts';
+import { checkDeployments } from './check-deployments.ts';
 import { checkInvestigation } from './check-investigation.ts';
 import { checkMutants } from './check-mutants.ts';
 import { checkVariants } from './check-variants.ts';
@@ -48,6 +49,7 @@ export async function checkChallenge(
     checkInvestigation(loaded, simulate),
   ]);
   const passing = loaded.references.filter((_, index) => references[index]?.check.problems.length === 0);
+  const deployments = quick ? [] : [await checkDeployments(loaded, passing, simulate)];
   const mutants = quick || skipMutants ? [] : await checkMutants(loaded, passing, simulate);
   return [
     // A review asks for a small repair, which may have only one good form.
@@ -55,6 +57,7 @@ export async function checkChallenge(
     ...investigation,
     ...references.map(({ check }) => check),
     checkBestCost(proof, references),
+    ...deployments,
     ...failing,
     ...impostors,
     ...variants,

@@ -27,7 +27,11 @@ export async function checkMutants(
     const hasSearch = scenarios.some(({ explore }) => explore);
     return hasSearch ? [{ title: 'no mutants are tried', problems: [], reminders: [reminder] }] : [];
   }
-  const checks = references.map(async (reference) => {
+  // A tight reference is often another one on fewer machines, which has the same mutants.
+  const isCopy = ({ tight, handlers }: Reference): boolean =>
+    tight && references.some((other) => !other.tight && other.handlers === handlers);
+  const originals = references.filter((reference) => !isCopy(reference));
+  const checks = originals.map(async (reference) => {
     const title = `every mutant of \`${reference.name}\` is caught or harmless`;
     if (!passing.includes(reference))
       return { title, problems: ['none is tried until the reference passes'] };
@@ -44,8 +48,11 @@ async function tryMutants(
   const { design } = admit(challenge, reference.parts);
   if (!design) throw new Error(`The validated design \`${reference.name}\` breaks the rules.`);
   const { mutantsOf } = await import('./mutants/mutants.ts');
-  const mutants = mutantsOf(challenge, reference);
   const listed = Object.keys(harmlessMutants?.[reference.name] ?? {});
+  const all = mutantsOf(challenge, reference);
+  // The milder form of a harmless mistake is harmless too.
+  const implied = all.filter(({ name }) => listed.includes(name)).map(({ milder }) => milder);
+  const mutants = all.filter(({ name }) => !implied.includes(name));
 
   // A search catches most mutants within a second or two.
   const searches = scenarios.filter(({ explore }) => explore);
@@ -63,21 +70,35 @@ async function tryMutants(
     return verdicts;
   };
 
-  const findings = mutants.map(async (mutant) => {
+  const caughtNames = new Set<string | undefined>();
+  const findings = new Map<Mutant, string>();
+  const tryMutant = async (mutant: Mutant): Promise<void> => {
+    // What catches the milder form of a mistake catches the mistake too.
+    if (caughtNames.has(mutant.milder)) return;
     // A harmless mutant would pass every run with traffic, and those are the slow ones.
     const isListed = listed.includes(mutant.name);
     const verdicts = await runUntilCaught(mutant, isListed ? searches : [...searches, ...withTraffic]);
     const caught = verdicts.find(({ state }) => state === 'failed');
-    if (isListed && caught) return [describeWronglyListed(mutant, caught)];
-    if (!isListed && !caught) return [describeSurvivor(challenge.slug, reference, mutant, verdicts)];
-    return [];
-  });
+    if (caught) caughtNames.add(mutant.name);
+    if (isListed && caught) findings.set(mutant, describeWronglyListed(mutant, caught));
+    if (!isListed && !caught)
+      findings.set(mutant, describeSurvivor(challenge.slug, reference, mutant, verdicts));
+  };
+  const warning = mutants.filter(({ onlyWarns }) => onlyWarns);
+  const failing = mutants.filter(({ onlyWarns }) => !onlyWarns);
+  // The milder forms are among the first group.
+  await Promise.all(warning.map(tryMutant));
+  await Promise.all(failing.map(tryMutant));
+
+  const findingsOf = (group: Mutant[]): string[] => group.flatMap((mutant) => findings.get(mutant) ?? []);
+  const reminders = findingsOf(warning);
   const unknown = listed
-    .filter((name) => !mutants.some((mutant) => mutant.name === name))
+    .filter((name) => !all.some((mutant) => mutant.name === name))
     .map((name) => `\`mutants.yaml\` lists \`${name}\`, which is no mutant of this reference: remove it`);
   return {
-    about: `${mutants.length} in all, ${listed.length - unknown.length} listed as harmless`,
-    problems: [...unknown, ...(await Promise.all(findings)).flat()],
+    about: `${all.length} in all, ${listed.length - unknown.length} listed as harmless`,
+    problems: [...unknown, ...findingsOf(failing)],
+    ...(reminders.length > 0 && { reminders }),
   };
 }
 

@@ -12,7 +12,7 @@ import type { CommandOptions } from '../command-options.ts';
 /** `challenge check`: proves the challenges in `slugs`, or all of them. Resolves to whether all checks pass. */
 export async function checkCommand(
   slugs: readonly string[],
-  { json = false, quick = false, skipMutants = false }: CommandOptions,
+  { json = false, quick = false, skipMutants = false, strict = false }: CommandOptions,
 ): Promise<boolean> {
   const wanted = await chooseChallenges(slugs);
   const pool = openSimulationPool();
@@ -20,7 +20,8 @@ export async function checkCommand(
   try {
     for (const slug of wanted) {
       const found = await checkOne(slug, pool, quick, skipMutants);
-      const checks = found.map((one) => ({ ...one, ok: one.problems.length === 0 }));
+      const graded = strict ? found.map(withWarningsAsProblems) : found;
+      const checks = graded.map((one) => ({ ...one, ok: one.problems.length === 0 }));
       if (!json) console.log([`\n${slug}`, ...checks.map(formatCheck)].join('\n'));
       results.push({ slug, ok: checks.every(({ ok }) => ok), checks });
     }
@@ -33,6 +34,10 @@ export async function checkCommand(
   if (json) console.log(JSON.stringify({ ok: failed === 0, passed, failed, challenges: results }, null, 2));
   else console.log(`\n${passed} passed, ${failed} failed`);
   return failed === 0;
+}
+
+function withWarningsAsProblems({ reminders = [], ...check }: CheckResult): CheckResult {
+  return { ...check, problems: [...check.problems, ...reminders] };
 }
 
 /** Runs are deterministic, so they are cached: after an edit, only the runs that it affects are repeated. */

@@ -1,6 +1,16 @@
 /** Mistakes in how a call is made: without waiting, without its error, or outside its transaction. */
 import ts from 'typescript';
-import { callsIn, methodOf, nameOf, nodesIn, unwrap, type HandlerSource } from './handler-source.ts';
+import {
+  callsIn,
+  isResultUnused,
+  methodOf,
+  nameOf,
+  nodesIn,
+  oneLine,
+  receiverOf,
+  unwrap,
+  type HandlerSource,
+} from './handler-source.ts';
 import { insert, replace, type Edit, type Mutation } from './mutation.ts';
 
 export function dropAwaits(source: HandlerSource): Mutation[] {
@@ -35,24 +45,20 @@ export function swallowErrors(source: HandlerSource): Mutation[] {
 
 /** What stands for “nothing” in a call's result. Without one, the mutant would only throw a `TypeError`. */
 function fallbackOf(call: ts.CallExpression, { checker }: HandlerSource): string | undefined {
-  const isUnused = ts.isAwaitExpression(call.parent) && ts.isExpressionStatement(call.parent.parent);
   const type = checker.getAwaitedType(checker.getTypeAtLocation(call)) ?? checker.getNeverType();
   const allows = (value: ts.Type): boolean => checker.isTypeAssignableTo(value, type);
-  if (isUnused || allows(checker.getUndefinedType())) return 'undefined';
+  if (isResultUnused(call) || allows(checker.getUndefinedType())) return 'undefined';
   if (allows(checker.getNullType())) return 'null';
   if (allows(checker.getFalseType())) return 'false';
   if (allows(checker.getNumberType())) return '0';
   return checker.isArrayType(type) ? '[]' : undefined;
 }
 
-const receiverOf = ({ expression }: ts.CallExpression, { checker }: HandlerSource): ts.Type | undefined =>
-  ts.isPropertyAccessExpression(expression) ? checker.getTypeAtLocation(expression.expression) : undefined;
-
 /**
  * The statements of a transaction take effect only with its commit, so it is the transaction that is not awaited or
  * whose error is swallowed. Its tables are those whose `increment` returns nothing.
  */
-function isInTransaction(call: ts.CallExpression, source: HandlerSource): boolean {
+export function isInTransaction(call: ts.CallExpression, source: HandlerSource): boolean {
   const table = receiverOf(call, source);
   if (table?.getSymbol()?.name !== 'Table') return false;
   const incremented = source.checker.getTypeArguments(table as ts.TypeReference)[2];
@@ -99,7 +105,7 @@ function reachDatabase(
   database: ts.Expression,
   work: ts.Node,
 ): { name: string; edits: Edit[] } {
-  const name = database.getText().replace(/\s*\n\s*/g, '');
+  const name = oneLine(database);
   const used = nodesIn(database)
     .filter(ts.isIdentifier)
     .map(({ text }) => text);

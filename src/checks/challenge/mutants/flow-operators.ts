@@ -3,6 +3,8 @@ import ts from 'typescript';
 import { callsIn, nameOf, nodesIn, unwrap, type HandlerSource } from './handler-source.ts';
 import { insert, replace, type Mutation } from './mutation.ts';
 
+const maxRounds = 3;
+
 /** A guard is an `if` without `else` that leaves early or that makes a call. Each part of its condition is dropped. */
 export function dropGuards(source: HandlerSource): Mutation[] {
   return nodesIn(source.file)
@@ -47,4 +49,17 @@ export function returnForContinue(source: HandlerSource): Mutation[] {
       const after = ts.isIfStatement(owner) ? ` after ${nameOf(owner.expression, source)}` : '';
       return { what: `return for continue${after}`, node, edits: [replace(node, 'return;')] };
     });
+}
+
+/** A loop that retries or pages until it is done gives up early. */
+export function boundLoops(source: HandlerSource): Mutation[] {
+  return nodesIn(source.file).flatMap((node) => {
+    const isEndless = ts.isForStatement(node) && !node.initializer && !node.condition && !node.incrementor;
+    if (!isEndless && !ts.isWhileStatement(node)) return [];
+    if (callsIn(node.statement, source.calls).length === 0) return [];
+    const condition = ts.isWhileStatement(node) ? ` && (${node.expression.getText()})` : '';
+    const text = `for (let $round = 0; $round < ${maxRounds}${condition}; $round += 1)`;
+    const edits = [{ start: node.getStart(), end: node.statement.pos, text }];
+    return { what: `stop repeating ${nameOf(node, source)} after ${maxRounds} rounds`, node, edits };
+  });
 }

@@ -99,6 +99,46 @@ export const callsIn = (node: ts.Node, calls: HandlerSource['calls']): ts.CallEx
 export const methodOf = ({ expression }: ts.CallExpression): string =>
   ts.isPropertyAccessExpression(expression) ? expression.name.text : '';
 
+export const receiverOf = (
+  { expression }: ts.CallExpression,
+  { checker }: HandlerSource,
+): ts.Type | undefined =>
+  ts.isPropertyAccessExpression(expression) ? checker.getTypeAtLocation(expression.expression) : undefined;
+
+export const isResultUnused = ({ parent }: ts.CallExpression): boolean =>
+  ts.isAwaitExpression(parent) && ts.isExpressionStatement(parent.parent);
+
+const printer = ts.createPrinter({ removeComments: true });
+
+/** The code of a node without line breaks, so that a copy of it moves no line. */
+export const oneLine = (node: ts.Node): string =>
+  printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()).replace(/\s*\n\s*/g, ' ');
+
+export interface StoreCall {
+  call: ts.CallExpression;
+  /** The code before the method, such as `db.seats`. */
+  store: string;
+}
+
+/** The calls of these methods of any store. */
+export function storeCalls({ calls }: HandlerSource, ...methods: string[]): StoreCall[] {
+  return [...calls].flatMap(([call, kind]) => {
+    const callee = call.expression;
+    if (kind !== 'store' || !ts.isPropertyAccessExpression(callee)) return [];
+    return methods.includes(callee.name.text) ? { call, store: oneLine(callee.expression) } : [];
+  });
+}
+
+/** The calls of these methods of the table that `other` calls, inside or outside a transaction. */
+export function tableCalls(
+  other: ts.CallExpression,
+  source: HandlerSource,
+  ...methods: string[]
+): StoreCall[] {
+  const tableOf = (call: ts.CallExpression): string | undefined => nameOf(call, source).split('.').at(-2);
+  return storeCalls(source, ...methods).filter(({ call }) => tableOf(call) === tableOf(other));
+}
+
 /** The expression inside parentheses, `as` and `satisfies`. */
 export function unwrap(node: ts.Expression): ts.Expression {
   const isWrapper =

@@ -119,6 +119,7 @@ it('drops the options that are conditions', () => {
   expect(changesOf('drop option', body)).toEqual({
     'drop option if from db.rows.delete in run': 'await db.rows.delete({ id });',
     'drop option ifAbsent from cache.set in run': `await cache.set('a', { ifAbsent: true }, { ttlMs: 5 });`,
+    'drop option ttlMs from cache.set in run': `await cache.set('a', { ifAbsent: true }, { ifAbsent: true,  });`,
     'drop option consistency from fresh in run': 'const fresh = {  } as const;',
     'drop option idempotencyKey from bank.charge in run': 'await bank.charge({ euros: 1 });',
   });
@@ -168,6 +169,8 @@ it('gives a query without a limit one, and numbers names that repeat', () => {
   expect(changesOf('limit', body)).toEqual({
     'limit db.rows.query to 20 in run': 'await db.rows.query({ id }, { limit: 20 });',
     'limit db.rows.query to 20 in run (2)': 'await db.rows.query({ id }, { ...options, limit: 20 });',
+    'limit db.rows.query to 1000 in run': 'await db.rows.query({ id }, { limit: 1000 });',
+    'limit db.rows.query to 1000 in run (2)': 'await db.rows.query({ id }, { ...options, limit: 1000 });',
   });
 });
 

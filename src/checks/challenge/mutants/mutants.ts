@@ -2,10 +2,13 @@
 import { handlerTypes } from '../../../lab/challenge/handler-types.ts';
 import type { Challenge, NamedDesign } from '../../../lab/challenge/schema.ts';
 import { dropAwaits, moveReads, swallowErrors } from './call-operators.ts';
-import { dropGuards, returnForContinue } from './flow-operators.ts';
-import { functionAround, parseHandlers, type HandlerFiles } from './handler-source.ts';
-import { applyEdits } from './mutation.ts';
-import { dropConditions, halveLimits, limitQueries } from './option-operators.ts';
+import { rejectZeros, takeZeroForAbsent, weakenKeys, widenQueries } from './data-operators.ts';
+import { dropFirstConditions, overwriteRows, splitInserts } from './first-write-operators.ts';
+import { boundLoops, dropGuards, returnForContinue } from './flow-operators.ts';
+import { functionAround, parseHandlers, type HandlerFiles, type HandlerSource } from './handler-source.ts';
+import { applyEdits, type Mutation } from './mutation.ts';
+import { dropConditions, halveLimits, limitLongQueries, limitQueries } from './option-operators.ts';
+import { capDelays, dropTtls, expireRows, halveTtls, renewTtls, skipCleanUps } from './time-operators.ts';
 
 /** Handlers with one small mistake. */
 export interface Mutant {
@@ -16,9 +19,18 @@ export interface Mutant {
   line: number;
   /** The lines that differ, each before and after, in the form of a diff. */
   diff: string;
+  /** Whether it is only a warning if this mutant survives. */
+  onlyWarns: boolean;
+  /** The name of the mutant that makes the same mistake in a milder form. */
+  milder: string | undefined;
 }
 
-const operators = [
+type Operator = (source: HandlerSource) => Mutation[];
+
+const shortPage = 20;
+const longPage = 1_000;
+
+const operators: Operator[] = [
   dropAwaits,
   swallowErrors,
   moveReads,
@@ -26,7 +38,26 @@ const operators = [
   dropGuards,
   returnForContinue,
   halveLimits,
-  limitQueries,
+  (source) => limitQueries(source, shortPage),
+];
+
+/** The operators that were added after version 1.1. They only warn, so that a challenge that passed then still does. */
+const warningOperators: Operator[] = [
+  (source) => limitLongQueries(source, longPage),
+  takeZeroForAbsent,
+  rejectZeros,
+  weakenKeys,
+  widenQueries,
+  capDelays,
+  halveTtls,
+  dropTtls,
+  expireRows,
+  renewTtls,
+  skipCleanUps,
+  boundLoops,
+  splitInserts,
+  overwriteRows,
+  dropFirstConditions,
 ];
 
 export const mutantsOf = (challenge: Challenge, { parts, handlers = '' }: NamedDesign): Mutant[] =>
@@ -35,21 +66,24 @@ export const mutantsOf = (challenge: Challenge, { parts, handlers = '' }: NamedD
 /** In the order of the source. */
 export function mutate(files: HandlerFiles): Mutant[] {
   const source = parseHandlers(files);
-  const mutations = operators
-    .flatMap((operator) => operator(source))
+  const mutations = [...operators, ...warningOperators]
+    .flatMap((operator) => {
+      const onlyWarns = warningOperators.includes(operator);
+      return operator(source).map((mutation) => ({ ...mutation, onlyWarns }));
+    })
     .sort((a, b) => a.node.getStart() - b.node.getStart());
   const counts = new Map<string, number>();
-  return mutations.map(({ what, node, edits }) => {
-    const place = functionAround(node);
-    const plain = place === undefined ? what : `${what} in ${place}`;
+  const named = mutations.map((mutation) => {
+    const place = functionAround(mutation.node);
+    const plain = place === undefined ? mutation.what : `${mutation.what} in ${place}`;
     const count = (counts.get(plain) ?? 0) + 1;
     counts.set(plain, count);
+    return { ...mutation, name: count === 1 ? plain : `${plain} (${count})` };
+  });
+  return named.map(({ name, node, edits, onlyWarns, limit = Infinity }) => {
     const handlers = applyEdits(files.handlers, edits);
-    return {
-      name: count === 1 ? plain : `${plain} (${count})`,
-      handlers,
-      ...compare(files.handlers, handlers),
-    };
+    const milder = named.find((other) => other.node === node && (other.limit ?? 0) > limit)?.name;
+    return { name, handlers, onlyWarns, milder, ...compare(files.handlers, handlers) };
   });
 }
 

@@ -13,6 +13,8 @@ export interface Mutation {
   what: string;
   node: ts.Node;
   edits: Edit[];
+  /** The `limit` that it gives a query. */
+  limit?: number;
 }
 
 export const replace = (node: ts.Node, text: string): Edit => ({

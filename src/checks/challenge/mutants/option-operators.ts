@@ -6,14 +6,13 @@ import { insert, replace, type Edit, type Mutation } from './mutation.ts';
 type Property = ts.PropertyAssignment | ts.ShorthandPropertyAssignment;
 
 /** `owner` is the call that has the option, or the constant through which calls share it. */
-interface Option {
+export interface Option {
   name: string;
   value: ts.Expression;
   property: Property;
   owner: string;
+  call: ts.CallExpression;
 }
-
-const pageSize = 20;
 
 export function dropConditions(source: HandlerSource): Mutation[] {
   const isCondition = ({ name, value }: Option): boolean => {
@@ -31,7 +30,7 @@ export function dropConditions(source: HandlerSource): Mutation[] {
 }
 
 /** Removes a property with its comma, or the whole argument if nothing else is in it. */
-function remove(property: Property): Edit {
+export function remove(property: Property): Edit {
   const { parent: literal } = property;
   const siblings = literal.properties;
   if (siblings.length === 1 && ts.isCallExpression(literal.parent)) {
@@ -59,7 +58,7 @@ export function halveLimits(source: HandlerSource): Mutation[] {
     });
 }
 
-export function limitQueries(source: HandlerSource): Mutation[] {
+export function limitQueries(source: HandlerSource, pageSize: number): Mutation[] {
   return [...source.calls].flatMap(([call, kind]) => {
     if (kind !== 'store' || methodOf(call) !== 'query') return [];
     const [where, options] = call.arguments;
@@ -68,12 +67,18 @@ export function limitQueries(source: HandlerSource): Mutation[] {
     const edits = options
       ? [insert(options.getStart(), '{ ...'), insert(options.end, `, limit: ${pageSize} }`)]
       : [insert(where.end, `, { limit: ${pageSize} }`)];
-    return { what: `limit ${nameOf(call, source)} to ${pageSize}`, node: call, edits };
+    return { what: `limit ${nameOf(call, source)} to ${pageSize}`, node: call, edits, limit: pageSize };
   });
 }
 
+/** A list of keys is rarely long, and a job that asks for due rows gets the others in its next run. */
+export function limitLongQueries(source: HandlerSource, pageSize: number): Mutation[] {
+  const mayBeLong = ({ node }: Mutation): boolean => !/\bin:|\blte?: Date\.now\(\)/.test(node.getText());
+  return limitQueries(source, pageSize).filter(mayBeLong);
+}
+
 /** The options of all calls, each once. A row may have a column `max`, so of a store's arguments only `options` counts. */
-function allOptions(source: HandlerSource): Option[] {
+export function allOptions(source: HandlerSource): Option[] {
   const found = new Map<Property, Option>();
   for (const [call, kind] of source.calls) {
     if (kind === 'own') continue;
@@ -81,13 +86,13 @@ function allOptions(source: HandlerSource): Option[] {
     const options = call.arguments
       .filter((_, index) => kind === 'third party' || parameters[index]?.name === 'options')
       .flatMap((argument) => optionsIn(argument, nameOf(call, source), source));
-    for (const option of options) found.set(option.property, option);
+    for (const option of options) found.set(option.property, { ...option, call });
   }
   return [...found.values()];
 }
 
 /** Follows constants and spreads to the properties of an object. */
-function optionsIn(wrapped: ts.Expression, owner: string, source: HandlerSource): Option[] {
+function optionsIn(wrapped: ts.Expression, owner: string, source: HandlerSource): Omit<Option, 'call'>[] {
   const node = unwrap(wrapped);
   if (ts.isIdentifier(node)) {
     const declaration = source.checker.getSymbolAtLocation(node)?.valueDeclaration;
@@ -95,7 +100,7 @@ function optionsIn(wrapped: ts.Expression, owner: string, source: HandlerSource)
     return value ? optionsIn(value, node.text, source) : [];
   }
   if (!ts.isObjectLiteralExpression(node)) return [];
-  return node.properties.flatMap((property): Option[] => {
+  return node.properties.flatMap((property): Omit<Option, 'call'>[] => {
     if (ts.isSpreadAssignment(property)) return optionsIn(property.expression, owner, source);
     if (ts.isShorthandPropertyAssignment(property))
       return [{ name: property.name.text, value: property.name, property, owner }];

@@ -6,6 +6,6 @@ launch:
   why: Follow the calls in the story. Other requests run between any two calls of a handler.
 every-fault:
   title: Every fault at every call
-  about: In the stories, two users like one post, and a post has over a thousand likes.
+  about: In the stories, two users like one post, a like is repeated after a week, and a post has over a thousand likes.
   explore: { pauseMs: 500 }
   why: Only the marked step went wrong. Follow what the handler did next.

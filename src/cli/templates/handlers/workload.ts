@@ -32,6 +32,13 @@ export default ((world) => {
           await check(1);
         },
       },
+      'A user likes a post again after a week': {
+        async setup() {
+          await like(1, 1);
+          await world.skip(7 * 24 * 3_600_000);
+          await like(1, 1);
+        },
+      },
       'A post has many likes': {
         async setup() {
           for (let user = 0; user < longHistory; user += 1) await like(1, user);
