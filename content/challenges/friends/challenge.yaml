@@ -15,6 +15,7 @@ objective: { p99Ms: 400, errors: 0.01 }
 handlers:
   dataScale: 1
   scanScale: 30
+  keyScale: 10
   invariants:
     right-list: A list has each of the user’s friends once, and nobody else. It is at most 2 s out of date. Of two changes to a friendship, the later one counts; if they overlap, either may.
     mutual: From 5 s after the last request about two users, each is in the other’s list, or neither is. This also holds if the request failed.

@@ -109,6 +109,7 @@ export function scenarioRun(
         scenario: scenario.id,
         dataScale: rules.dataScale,
         scanScale: rules.scanScale,
+        keyScale: rules.keyScale,
         explore: scenario.explore,
       },
     }),

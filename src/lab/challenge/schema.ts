@@ -67,6 +67,7 @@ const handlerRulesSchema = z.strictObject({
     .min(1)
     .default(1)
     .describe('how many real rows each row that a query examines stands for'),
+  keyScale: z.number().min(1).optional().describe('a factor on the cost of each further key of a query'),
   invariants: z.record(slugSchema, sentence),
   stages: z.array(stageSchema).min(1).max(5),
 });

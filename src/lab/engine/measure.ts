@@ -20,6 +20,8 @@ export interface Program {
   /** How many real ones each stored byte, and each row that a query examines, stands for. */
   dataScale: number;
   scanScale: number;
+  /** A factor on the cost of each further key of a query. Default: 1. */
+  keyScale?: number | undefined;
   /** Set if the scenario is a search. */
   explore?: { pauseMs: number } | undefined;
   /** The title of a story. If it is set, the search reports what each single fault does to that story. */

@@ -10,8 +10,9 @@ const rows = Array.from({ length: 4_000 }, (_, id) => ({ id, author: id % 100, l
 type Call = (db: Stored, key: number) => unknown;
 
 /** Runs one call on 4,000 posts by 100 authors. `ms` is the service time that it takes on all shards together. */
-async function measure(db: Stored, call: Call, perSecond = 20) {
+async function measure(db: Stored, call: Call, perSecond = 20, keyScale = 1) {
   const result = await run({
+    keyScale,
     parts: { db },
     rates: { load: 0.01, write: perSecond },
     handlers: () => ({
@@ -70,6 +71,12 @@ describe('a read takes 1 ms, and 0.01 ms for each further row that it examines',
     const ids = Array.from({ length: 51 }, (_, id) => id);
     const { ms } = await measure({ tables: { posts: byId } }, (db) => db.posts.query({ id: { in: ids } }));
     expect(ms).toEqual(near(1 + 50 * 0.1 + 50 * 0.01));
+  });
+
+  test('with a `keyScale` of 10, each further key costs as much as a read', async () => {
+    const fiveKeys: Call = (db) => db.posts.query({ id: { in: [1, 2, 3, 4, 5] } });
+    const { ms } = await measure({ tables: { posts: byId } }, fiveKeys, 20, 10);
+    expect(ms).toEqual(near(5 + 4 * 0.01));
   });
 });
 

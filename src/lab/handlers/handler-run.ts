@@ -83,6 +83,7 @@ export class HandlerRun {
     const state: RunState = {
       components: sim.components,
       scanScale: program.scanScale,
+      keyScale: program.keyScale ?? 1,
       source: program.handlers,
       network: this.#instant,
       injector: history?.injector,

@@ -23,6 +23,7 @@ export interface Setup {
   rates?: Record<string, number>;
   faults?: object[];
   seconds?: number;
+  keyScale?: number;
   tries?: number;
   objective?: object;
   stopOnMiss?: boolean;
@@ -76,7 +77,7 @@ export function configOf(setup: Setup): RunConfig {
   );
   if (!design) throw new Error(problems.join(' '));
   const faults = (setup.faults ?? []).map((fault) => faultSchema.parse(fault));
-  const scales = { dataScale: 1_000, scanScale: 1 };
+  const scales = { dataScale: 1_000, scanScale: 1, keyScale: setup.keyScale };
   const program = { handlers: '', workload: '', scenario: 'normal', ...scales, explore, surveyed };
   return { design, load: 1, exact: { seconds, faults, stopOnMiss }, program };
 }

@@ -34,6 +34,7 @@ export interface FaultInjector {
 export interface RunState {
   readonly components: readonly ComponentState[];
   readonly scanScale: number;
+  readonly keyScale: number;
   /** The handlers' code, in which a cause without a call finds its handler. */
   readonly source: string;
   network: Network;

@@ -107,7 +107,7 @@ export class Session {
     const kb = rows.length * measure(rows[0], { what: 'A row', maxKb: Infinity }).kb;
     const size =
       1 +
-      readCost.seek * (read.seeks - 1) +
+      readCost.seek * this.invocation.run.keyScale * (read.seeks - 1) +
       readCost.row * this.invocation.run.scanScale * Math.max(0, examined - 1);
     return { value: rows, kb, size };
   }
