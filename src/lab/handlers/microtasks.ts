@@ -4,11 +4,13 @@ import type { RunState } from './invocation.ts';
 /** The microtasks without a call or a response after which handlers are usually waiting. */
 const quietTurns = 16;
 
+const resolved = Promise.resolve();
+
 export async function runMicrotasks(state: RunState): Promise<void> {
   for (let quiet = 0; quiet < quietTurns; quiet += 1) {
     if (state.needsMicrotasks) quiet = 0;
     state.needsMicrotasks = false;
-    await Promise.resolve();
+    await resolved;
   }
   // A chain of promises can have any length, and only a task shows that it has ended. That is too slow for every event.
   if (state.woken.some((code) => code.mayBeRunning())) await nextTask();

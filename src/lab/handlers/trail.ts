@@ -69,9 +69,31 @@ export type StepDetails = Omit<Partial<Step>, 'at' | 'order' | 'causes'>;
 
 let lastOrder = 0;
 
+/** Every step has all fields, in one order, because objects of many shapes are slow to create and to read. */
 export function createStep(at: number, causes: readonly Trail[], details: StepDetails): Step {
   lastOrder += 1;
-  return { at, order: lastOrder, causes, relevance: relevance.none, ...details };
+  return {
+    at,
+    order: lastOrder,
+    causes,
+    relevance: details.relevance ?? relevance.none,
+    handler: details.handler,
+    line: details.line,
+    component: details.component,
+    callee: details.callee,
+    attempt: details.attempt,
+    call: details.call,
+    query: details.query,
+    args: details.args,
+    result: details.result,
+    note: details.note,
+    log: details.log,
+    isFault: details.isFault,
+    isPlainSend: details.isPlainSend,
+    hasConflicted: details.hasConflicted,
+    reads: details.reads,
+    writes: details.writes,
+  } satisfies Record<keyof Step, unknown>;
 }
 
 /** Makes a step the latest one. */

@@ -40,6 +40,19 @@ export function measure<Value>(value: Value, limit: SizeLimit): Sized<Value> {
   return { value: copied, kb: (bytes + fileBytes) / 1_000 };
 }
 
+const isScalar = (value: unknown): boolean =>
+  typeof value === 'string' ||
+  typeof value === 'number' ||
+  typeof value === 'boolean' ||
+  value === undefined ||
+  value === null;
+
+function isPlainObject(value: unknown): value is Record<string, unknown> {
+  if (typeof value !== 'object') return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === Object.prototype || prototype === null;
+}
+
 function copyChecked(value: unknown, limit: SizeLimit, depth: number): unknown {
   const isFile = typeof value === 'object' && value !== null && files.has(value);
   if (isFile && limit.takesFiles) fileBytes += (value as MediaFile).kb * 1_000;
@@ -48,15 +61,14 @@ function copyChecked(value: unknown, limit: SizeLimit, depth: number): unknown {
     const size = limit.maxKb < 1_000 ? `${limit.maxKb} kB` : `${limit.maxKb / 1_000} MB`;
     throw new LimitError(`${limit.what} is larger than the limit of ${size}.`);
   }
-  if (value === null || isFile || ['string', 'number', 'boolean', 'undefined'].includes(typeof value))
-    return value;
+  if (isFile || isScalar(value)) return value;
   if (depth === maxDepth) throw new UsageError(`${limit.what} is nested too deeply, or contains itself.`);
   if (Array.isArray(value)) {
     const items: unknown[] = [];
     for (const item of value) items.push(copyChecked(item, limit, depth + 1));
     return items;
   }
-  if (typeof value !== 'object' || ![Object.prototype, null].includes(Object.getPrototypeOf(value) as null)) {
+  if (!isPlainObject(value)) {
     const advice =
       value instanceof Promise
         ? 'an `await` is missing'
@@ -65,7 +77,7 @@ function copyChecked(value: unknown, limit: SizeLimit, depth: number): unknown {
   }
   const object: Record<string, unknown> = {};
   for (const key of Object.keys(value)) {
-    const inner: unknown = (value as typeof object)[key];
+    const inner = value[key];
     if (key.length > 24) bytes += key.length;
     if (inner === undefined) continue;
     // An assignment to `__proto__` would replace the prototype, and the sandbox has frozen `constructor` and the like.

@@ -11,9 +11,9 @@ export function formatDuration(ms: number, digits = 2): string {
 /** `0.4 %`, `12 %`, `170 %`. */
 export const formatPercent = (share: number, digits = 2): string => `${formatNumber(share * 100, digits)} %`;
 
-/** With thousands separators: `1,200`. */
+/** With thousands separators: `1,200`. In the sandbox, only `en-US` reuses its formatter. */
 export const formatNumber = (value: number, digits = 2): string =>
-  Number(value.toPrecision(digits)).toLocaleString('en');
+  Number(value.toPrecision(digits)).toLocaleString('en-US');
 
 /** A part of a run: `2 s to 12.5 s`. */
 export const formatPeriod = (fromMs: number, toMs: number): string =>

@@ -7,6 +7,8 @@ const bits = new Uint32Array(float.buffer);
 const minExponent = -14;
 const maxExponent = 34;
 
+const noCounts = new Int32Array(0);
+
 /**
  * A log-linear histogram of durations. A bucket is the exponent and leading mantissa bits of a float, so the
  * relative error is bounded: 0.4 % with 7 bits, 1.6 % with 5.
@@ -17,15 +19,18 @@ export class Histogram {
   max = 0;
   readonly #shift: number;
   readonly #first: number;
-  readonly #counts: Int32Array;
+  readonly #buckets: number;
+  /** Allocated for the first value, because most histograms of a short run stay empty. */
+  #counts = noCounts;
 
   constructor(mantissaBits: 5 | 7) {
     this.#shift = 23 - mantissaBits;
     this.#first = (minExponent + 127) << mantissaBits;
-    this.#counts = new Int32Array((maxExponent - minExponent) << mantissaBits);
+    this.#buckets = (maxExponent - minExponent) << mantissaBits;
   }
 
   add(ms: number): void {
+    if (this.count === 0) this.#counts = new Int32Array(this.#buckets);
     this.count++;
     if (ms === 0) {
       (this.#counts[0] as number)++; // the common case for waiting times
@@ -45,6 +50,7 @@ export class Histogram {
     if (histograms.length === 1) return histograms[0] as Histogram;
     const all = new Histogram(mantissaBits);
     for (const other of histograms.filter(({ count }) => count > 0)) {
+      if (all.count === 0) all.#counts = new Int32Array(all.#buckets);
       all.count += other.count;
       all.sum += other.sum;
       all.max = Math.max(all.max, other.max);

@@ -293,7 +293,7 @@ test('a design with very many calls gets a bounded search, which tries every lin
   // Large values count as much work, but take little real time.
   const talk = async ({ cache }: Stored): Promise<void> => {
     await cache.set('large', 'x'.repeat(900_000));
-    for (let count = 0; count < 30; count += 1) await cache.get('large');
+    for (let count = 0; count < 25; count += 1) await cache.get('large');
   };
   const parts = { cache: {} };
   const after = (last: Handler): Handlers => ({
@@ -314,7 +314,7 @@ test('a story with a lot of data takes no histories from the others', async () =
   const readMuch: Handler = async ({ isLarge }, context) => {
     if (isLarge) {
       await context.cache.set('large', 'x'.repeat(900_000));
-      for (let count = 0; count < 9_000; count += 1) await context.cache.get('large');
+      for (let count = 0; count < 6_000; count += 1) await context.cache.get('large');
     }
     return read({}, context);
   };

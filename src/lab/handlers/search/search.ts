@@ -18,11 +18,11 @@ import { Injector } from './injector.ts';
  * The slices of work for the histories with no, one and two faults. Each round has its own, so that a story with a lot of
  * data takes nothing from the faults of the others.
  */
-const roundBudgets = [Infinity, 300, 100];
-export const maxSearchSlices = 700;
+const roundBudgets = [Infinity, 200, 75];
+export const maxSearchSlices = 500;
 
 /** No history with a fault starts after this many slices, so that the last one can finish. */
-const lastStartSlice = maxSearchSlices - 100;
+const lastStartSlice = maxSearchSlices - 50;
 
 /** Building a deployment takes about as long as this many events. */
 const workPerHistory = 100;
@@ -67,6 +67,8 @@ export async function* search(
     if (run.hasFailed) {
       const current = candidate;
       failed = current;
+      // Such a run needs the verdict, but not the shortest history.
+      if (config.exact?.stopOnMiss) break;
       pending = pending.filter((other) => isShorter(other, current));
     }
     if (failed || plan.size > 1 || order === 'simultaneous') continue;

@@ -35,7 +35,7 @@ export const types = {
     (value) => isText(value) || Number.isFinite(value),
   ),
   columns: typeOf<string | string[]>('a column or an array of columns', (value) =>
-    [value].flat().every(isText),
+    Array.isArray(value) ? value.every(isText) : isText(value),
   ),
   consistency: typeOf<'strong' | 'eventual'>(
     "'strong' or 'eventual'",

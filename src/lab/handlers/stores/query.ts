@@ -107,7 +107,7 @@ export function planQuery(
   shards: number,
 ): Plan {
   const { orderBy = [], limit = Infinity } = settings;
-  const wanted = [orderBy].flat();
+  const wanted = typeof orderBy === 'string' ? [orderBy] : orderBy;
   for (const column of wanted) table.typeOf(column);
   const filterOn = (column: string | undefined): Filter | undefined =>
     filters.find((each) => each.column === column);
@@ -125,7 +125,8 @@ export function planQuery(
     const score = 100 * Number(isUnique) + 4 * fixed + 2 * Number(range !== undefined) + Number(isOrdered);
     return { index, columns, fixed, range, isOrdered, score };
   });
-  const { columns, ...best } = candidates.reduce((one, other) => (other.score > one.score ? other : one));
+  const best = candidates.reduce((one, other) => (other.score > one.score ? other : one));
+  const { columns } = best;
   const prefix = columns.slice(0, best.fixed);
   const valuesOf = (some: readonly string[]): Row[] =>
     combine(some.map((column) => filterOn(column) as Filter));
@@ -139,12 +140,15 @@ export function planQuery(
   } else if (isRouted) for (const row of valuesOf(partitionKey)) seeks.set(table.shardOf(row), probes);
   else for (let shard = 0; shard < shards; shard += 1) seeks.set(shard, probes);
   return {
-    ...best,
     table,
+    index: best.index,
+    fixed: best.fixed,
+    range: best.range,
+    isOrdered: best.isOrdered,
     filters: filters.map((filter) =>
       prefix.includes(filter.column) ? { ...filter, in: undefined } : filter,
     ),
-    order: [...wanted, ...columns.slice(best.fixed), ...prefix],
+    order: wanted.concat(columns.slice(best.fixed), prefix),
     descending: settings.descending === true,
     limit: Math.floor(limit),
     seeks,
@@ -157,11 +161,15 @@ export function planQuery(
 function combine(filters: readonly Filter[]): Row[] {
   if (filters.reduce((product, filter) => product * (filter.in?.size ?? 0), 1) > maxRows)
     throw new LimitError('A query can look up at most 10,000 keys.');
-  return filters.reduce<Row[]>(
-    (rows, { column, in: values = [] }) =>
-      rows.flatMap((row) => [...values].map((value) => ({ ...row, [column]: value }))),
-    [{}],
-  );
+  let rows: Row[] = [{}];
+  for (const { column, in: values = [] } of filters) {
+    const longer: Row[] = [];
+    for (const row of rows) {
+      for (const value of values) longer.push({ ...row, [column]: value });
+    }
+    rows = longer;
+  }
+  return rows;
 }
 
 /** The rows of one shard that a plan selects, and how many it had to examine. */
