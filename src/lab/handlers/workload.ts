@@ -113,8 +113,8 @@ export interface Script<ThirdParties> {
   /** For a scenario with `explore`, by title. The learner sees the title of a story that fails. */
   stories?: Record<string, Story>;
   /**
-   * Says that either step of a race may start first. The search then tries every fault in both orders, and also starts
-   * both steps at once.
+   * Says that either step of a race may start first. The search then tries every fault in both orders. It also starts
+   * both steps at once, and runs one between a lost response of the other and its retry.
    */
   anyOrder?: boolean;
   /** By the ID of each external service. */

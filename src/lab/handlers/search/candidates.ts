@@ -56,6 +56,18 @@ export function withSecondFault(
   return extend(parent, withoutIdleJobs(uncovered), secondFaults);
 }
 
+/**
+ * After a lost response, holds up the next call for the same request. The second step of the race then runs between a write
+ * and its retry or its compensation, which no single fault brings about.
+ */
+export function withOvertakenRetry(parent: Candidate, calls: readonly SentCall[]): Candidate[] {
+  const [[index, fault]] = [...parent.plan] as [[number, FaultKind]];
+  if (fault !== 'lost-response') return [];
+  const { step: lost } = calls[index] as SentCall;
+  const next = calls.slice(index + 1).find(({ step }) => step !== lost && step.causes[0] === lost.causes[0]);
+  return next?.isBeforeRival ? extend(parent, [next], ['pause']) : [];
+}
+
 function extend(parent: Candidate, calls: readonly SentCall[], faults: readonly FaultKind[]): Candidate[] {
   const counts = new Map<string, number>();
   const repetitions = calls.map((call) => {

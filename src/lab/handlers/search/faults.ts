@@ -82,7 +82,7 @@ export const faultRules: Record<FaultKind, FaultRule> = {
 
 export const faultKinds = Object.keys(faultRules) as FaultKind[];
 
-/** The faults that can follow another. None of them takes time, so time limits stay fair. */
+/** The faults that can follow any other. None of them takes time, so time limits stay fair. */
 export const secondFaults: readonly FaultKind[] = ['error', 'lost-response', 'crash', 'crash-without-retry'];
 
 /** Retries with exponential backoff take up to twice as long as the outage that they wait for. */

@@ -23,6 +23,8 @@ export interface SentCall extends CallFacts {
   index: number;
   invocation: Invocation;
   step: Step;
+  /** Whether the second step of a race was still waiting to start. */
+  isBeforeRival: boolean;
 }
 
 /** A call on its way. `send` passes it to the engine, and `answer` gives the handler an outcome. */
@@ -68,21 +70,26 @@ export class Injector implements FaultInjector {
     for (const list of [this.calls, this.injected, this.steps]) list.length = 0;
   }
 
-  race(first: RaceStep, second?: RaceStep): Promise<void> {
-    if (!second) return this.#race(first, () => Promise.resolve());
+  async race(first: RaceStep, second?: RaceStep): Promise<void> {
+    this.arm();
+    if (!second) {
+      await first();
+      return;
+    }
     if (second !== first) this.otherOrders.add('reversed');
     this.otherOrders.add('simultaneous');
-    return this.#order === 'reversed' ? this.#race(second, first) : this.#race(first, second);
+    if (this.#order === 'reversed') await this.#race(second, first);
+    else await this.#race(first, second);
   }
 
   async #race(first: RaceStep, second: RaceStep): Promise<void> {
     let rival: Promise<unknown> | undefined;
     const startRival = (): void => {
+      if (this.#startRival === startRival) this.#startRival = undefined;
       rival ??= second();
       // Its failure is passed on below, which may be much later.
       rival.catch(() => undefined);
     };
-    this.arm();
     this.#startRival = startRival;
     const leader = first();
     if (this.#order === 'simultaneous') startRival();
@@ -105,6 +112,7 @@ export class Injector implements FaultInjector {
       isRetried: (nextHop(origin.component, to, origin.operation, isWrite)?.tries ?? 1) > 1,
       caller: invocation.role,
       isDetached: false,
+      isBeforeRival: this.#startRival !== undefined,
     };
     const answer: Done = (outcome) => {
       sent.isDetached = invocation.hasEnded;

@@ -229,7 +229,23 @@ describe('the order of a race', () => {
 
   test('is not reversed if both steps are the same function', async () => {
     const result = await search({ write: once }, { workload: counting({ anyOrder: true }) });
-    expect(result).toMatchObject({ met: true, histories: 22 });
+    // Besides the usual 21, one history is simultaneous, and one has an overtaken retry.
+    expect(result).toMatchObject({ met: true, histories: 23 });
+  });
+
+  test('lets one step overtake the retry of the other with `anyOrder`', async () => {
+    // It recognises only a repeat of the latest request.
+    const write: Handler = (request, { db }) =>
+      db.transaction(async (tx: Stored) => {
+        const latest = await tx.counts.get({ id: 2 });
+        if (latest?.n === request) return;
+        await tx.counts.put({ id: 2, n: request });
+        await tx.counts.increment({ id: 1 }, { n: 1 });
+      });
+    expect((await search({ write })).broken).toEqual([]);
+    const { broken, text } = await search({ write }, { workload: counting({ anyOrder: true }) });
+    expect(broken).toEqual(['twice']);
+    expect(text).toMatch(/response is lost[^]*held up for 500 ms/);
   });
 
   test('is also simultaneous with `anyOrder`, which needs no fault', async () => {

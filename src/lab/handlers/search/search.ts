@@ -8,6 +8,7 @@ import {
   siteOf,
   withFirstFault,
   withoutFaults,
+  withOvertakenRetry,
   withSecondFault,
   type Candidate,
 } from './candidates.ts';
@@ -79,6 +80,7 @@ export async function* search(
     const { calls } = injector;
     const next =
       plan.size === 0 ? withFirstFault(candidate, calls) : withSecondFault(candidate, calls, sites);
+    if (plan.size === 1 && run.allowsAnyOrder) next.push(...withOvertakenRetry(candidate, calls));
     for (const call of calls) sites.add(siteOf(call));
     const { faults = faultKinds } = stories[story] ?? {};
     const wanted = next.filter((each) => [...each.plan.values()].every((fault) => faults.includes(fault)));
