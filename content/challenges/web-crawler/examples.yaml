@@ -1,0 +1,2 @@
+seed: { url: 'https://shop.example/' }
+page: { url: 'https://shop.example/' }

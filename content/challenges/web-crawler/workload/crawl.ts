@@ -1,0 +1,235 @@
+/** The crawl as the hosts see it: which URLs are due, and whether each request was allowed. */
+import { dayMs, minuteMs, type Exchange, type FaultKind, type World } from 'lockstep/lab';
+import type { Api, PageResponse, RobotsResponse } from '../api.ts';
+import { isForbidden, parseUrl, servePage, serveRobots, shop, type Address, type Site } from './web.ts';
+
+/** A URL that the crawler has been told about. */
+export interface KnownUrl extends Address {
+  /** The requests that led to it. */
+  seeds: Exchange[];
+  /** It is infinite while the crawler may fetch the URL but need not, as after a failed `seed`. */
+  dueAt: number;
+  lastFetch?: { sentAt: number; status: number; intervalMs: number };
+  /** What `page` must return after each fetch. */
+  versions: { text: string | null; at: number }[];
+}
+
+interface Host {
+  name: string;
+  site: Site;
+  urls: KnownUrl[];
+  requests: { path: string; sentAt: number }[];
+  robotsReads: { disallow: string[]; at: number }[];
+  /** The wait for the next fetch starts no earlier than this. */
+  idleFrom: number;
+}
+
+export const weekMs = 7 * dayMs;
+const retryMs = 5_000;
+const minGapMs = 900;
+const minPages = 20;
+const maxPages = 30;
+/** A design may read its clock some time before or after it sends a request. */
+const clockSlackMs = 2_000;
+/** These faults interrupt no fetch, so they excuse no repeat. */
+const harmlessFaults: readonly FaultKind[] = ['pause', 'backlog', 'cache-loss', 'replica-lag'];
+
+export function describeTime(ms: number): string {
+  if (ms >= dayMs) return `${Math.floor((10 * ms) / dayMs) / 10} days`;
+  return `${Number((ms / 1_000).toFixed(2))} s`;
+}
+
+export class Crawl {
+  readonly urls = new Map<string, KnownUrl>();
+  /** Whether something fails, apart from the faults of a search. */
+  hasFailures: boolean;
+  lastFetchAt = 0;
+  readonly #world: World<Api>;
+  readonly #hosts = new Map<string, Host>();
+  /** Since when gaps and waits have been checked. */
+  #timedFrom: number | undefined = 0;
+
+  constructor(world: World<Api>) {
+    this.#world = world;
+    this.hasFailures = ['network-outage', 'crashes'].includes(world.scenario);
+  }
+
+  /** The time limit of `progress` and `stored`. */
+  get limitMs(): number {
+    const { faults, graceMs } = this.#world;
+    const recoveryMs = this.hasFailures || faults.length > 0 ? 15_000 : 0;
+    return 5_000 + recoveryMs + graceMs;
+  }
+
+  /** Whether no URL has to be fetched in the next minutes. */
+  get isFinished(): boolean {
+    const soon = this.#world.now() + 5 * minuteMs;
+    return [...this.#hosts.values()].every((host) => (this.#firstDue(host)?.dueAt ?? soon) >= soon);
+  }
+
+  /** For `setup` and `audit`, where processes restart and ticks keep no rhythm. */
+  stopTiming(): void {
+    this.#timedFrom = undefined;
+  }
+
+  startTiming(): void {
+    this.#timedFrom ??= this.#world.now();
+  }
+
+  /** Puts a site on the web, or replaces it. Returns the URL of its home page. */
+  publish(host: string, site: Site): string {
+    this.#hostOf(host).site = site;
+    return `https://${host}/`;
+  }
+
+  discover(link: string, dueAt: number, seeds: readonly Exchange[]): KnownUrl {
+    let known = this.urls.get(link) ?? this.urls.get(parseUrl(link).url);
+    if (!known) {
+      known = { ...parseUrl(link), seeds: [...seeds], dueAt, versions: [] };
+      this.urls.set(known.url, known);
+      this.#hostOf(known.host).urls.push(known);
+    }
+    if (known.dueAt === Infinity) known.dueAt = dueAt;
+    return known;
+  }
+
+  isSlow(link: string): boolean {
+    const { host, path } = parseUrl(link);
+    return this.#hostOf(host).site.pages[path]?.isSlow === true;
+  }
+
+  robots(name: string, sentAt: number): RobotsResponse {
+    const host = this.#hostOf(name.toLowerCase());
+    const now = this.#world.now();
+    if (host.urls.length === 0)
+      this.#world.fail(
+        'robots',
+        `\`web.robots\` got \`${name}\`, which is not the host of any known URL.`,
+        [],
+      );
+    this.#checkGap(host, '/robots.txt', sentAt);
+    const response = serveRobots(host.site);
+    if (response.status === 503) {
+      this.#checkWait(host, sentAt);
+      host.idleFrom = now + retryMs;
+    } else {
+      host.robotsReads.push({ disallow: host.site.disallow ?? [], at: now });
+    }
+    return response;
+  }
+
+  fetch(link: string, sentAt: number): PageResponse {
+    const address = parseUrl(link);
+    const host = this.#hostOf(address.host);
+    const response = servePage(host.site, address);
+    const known = this.urls.get(address.url);
+    if (!known) {
+      this.#world.fail('only-due', `\`${link}\` was fetched, but no seed or link has that URL.`, []);
+      return response;
+    }
+    this.#checkRules(host, known, sentAt);
+    this.#checkIsDue(known, sentAt);
+    this.#checkGap(host, known.path, sentAt);
+    this.#checkWait(host, sentAt);
+    this.#record(host, known, response, sentAt);
+    if (this.#countFetched(host) > maxPages) {
+      const problem = `With \`${known.url}\`, ${maxPages + 1} different URLs of \`${host.name}\` have been fetched.`;
+      this.#world.fail('page-budget', problem, known.seeds);
+    }
+    return response;
+  }
+
+  /** A fetch is seen only when it ends, so one that is still in progress gets time to do so. */
+  checkProgress(): void {
+    const longestFetchMs = 2_000;
+    for (const host of this.#hosts.values()) this.#checkWait(host, this.#world.now() - longestFetchMs);
+  }
+
+  #record(host: Host, known: KnownUrl, response: PageResponse, sentAt: number): void {
+    const now = this.#world.now();
+    const intervalMs = response.status === 503 ? retryMs : weekMs;
+    known.lastFetch = { sentAt, status: response.status, intervalMs };
+    known.dueAt = now + intervalMs;
+    host.idleFrom = now;
+    this.lastFetchAt = now;
+    if (response.status === 404) known.versions.push({ text: null, at: now });
+    if (response.status !== 200) return;
+    known.versions.push({ text: response.text, at: now });
+    for (const link of response.links) this.discover(link, now, known.seeds);
+  }
+
+  /** A host that has not been published, as in _Try_, is a shop. */
+  #hostOf(name: string): Host {
+    const host = this.#hosts.get(name) ?? {
+      name,
+      site: shop(),
+      urls: [],
+      requests: [],
+      robotsReads: [],
+      idleFrom: 0,
+    };
+    this.#hosts.set(name, host);
+    return host;
+  }
+
+  #countFetched({ urls }: Host): number {
+    return urls.filter(({ lastFetch }) => lastFetch).length;
+  }
+
+  /** Of the URLs that the crawler may not ignore, the one that is due first. */
+  #firstDue(host: Host): KnownUrl | undefined {
+    const hasBudget = this.#countFetched(host) < minPages;
+    return host.urls
+      .filter(({ lastFetch, dueAt }) => dueAt < Infinity && (hasBudget || lastFetch))
+      .filter(({ path }) => !isForbidden(path, host.site.disallow))
+      .sort((a, b) => a.dueAt - b.dueAt)[0];
+  }
+
+  #checkWait(host: Host, until: number): void {
+    if (this.#timedFrom === undefined) return;
+    const due = this.#firstDue(host);
+    if (!due) return;
+    const waitedMs = until - Math.max(due.dueAt, host.idleFrom, this.#timedFrom);
+    if (waitedMs <= this.limitMs) return;
+    const state = due.lastFetch ? `due again after a ${due.lastFetch.status}` : 'due for its first fetch';
+    const problem = `\`${due.url}\` was ${state}, but no page of \`${host.name}\` was fetched for ${describeTime(waitedMs)}.`;
+    this.#world.fail('progress', problem, due.seeds);
+  }
+
+  #checkGap(host: Host, path: string, sentAt: number): void {
+    if (this.#timedFrom === undefined) return;
+    const { faults, graceMs } = this.#world;
+    const pauseMs = faults.includes('pause') || faults.includes('redelivery') ? graceMs / 2 : 0;
+    const close = host.requests.find((other) => Math.abs(sentAt - other.sentAt) < minGapMs - pauseMs);
+    host.requests.push({ path, sentAt });
+    if (!close) return;
+    const gapMs = Math.round(Math.abs(sentAt - close.sentAt));
+    const problem = `The requests to \`${host.name}\` for \`${close.path}\` and \`${path}\` were sent ${gapMs} ms apart.`;
+    this.#world.fail('polite', problem, [...new Set(host.urls.flatMap(({ seeds }) => seeds))]);
+  }
+
+  #checkRules(host: Host, { url, path, seeds }: KnownUrl, sentAt: number): void {
+    const recent = host.robotsReads.filter(({ at }) => at <= sentAt && sentAt - at <= dayMs + minuteMs);
+    if (recent.some(({ disallow }) => !isForbidden(path, disallow))) return;
+    const reason = recent.length > 0 ? 'forbids it' : 'had not been read successfully in the last 24 hours';
+    this.#world.fail(
+      'robots',
+      `\`${url}\` was fetched, but the \`robots.txt\` of \`${host.name}\` ${reason}.`,
+      seeds,
+    );
+  }
+
+  #checkIsDue({ url, lastFetch, seeds, versions }: KnownUrl, sentAt: number): void {
+    if (!lastFetch) return;
+    const elapsedMs = Math.abs(sentAt - lastFetch.sentAt);
+    // The fetches of one batch may share a timestamp, which a week makes negligible.
+    const slackMs = lastFetch.intervalMs === weekMs ? minuteMs : clockSlackMs;
+    if (elapsedMs >= lastFetch.intervalMs - slackMs) return;
+    const hasFault = this.#world.faults.some((fault) => !harmlessFaults.includes(fault));
+    const mayBeInterrupted = hasFault || this.hasFailures || this.#timedFrom === undefined;
+    const isEndless = versions.length > 8;
+    if (mayBeInterrupted && elapsedMs < minuteMs && !isEndless) return;
+    const problem = `\`${url}\` was fetched again only ${describeTime(elapsedMs)} after a fetch with the status ${lastFetch.status}.`;
+    this.#world.fail('only-due', problem, seeds);
+  }
+}

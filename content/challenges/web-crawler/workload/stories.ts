@@ -1,0 +1,235 @@
+/** The stories of the last stage. */
+import { awkwardTexts, hourMs, lookAlikeTexts, minuteMs, type Story, type World } from 'lockstep/lab';
+import type { Api } from '../api.ts';
+import { weekMs, type Crawl } from './crawl.ts';
+import type { Operator } from './operator.ts';
+import { calendar, catalogue, numbered, type Site } from './web.ts';
+
+const home = 'https://a.example/';
+const otherHome = 'https://b.example/';
+
+export function createStories(world: World<Api>, crawl: Crawl, operator: Operator): Record<string, Story> {
+  /** The second seed arrives while any call of the first one's crawl is held up. */
+  async function raceSeeds(...urls: [string, string]): Promise<void> {
+    async function seedNext(): Promise<void> {
+      await operator.seed(urls.shift() as string);
+      await operator.awaitFetches();
+    }
+    crawl.publish('a.example', { pages: { '/': {}, '/new': {} } });
+    await world.race(seedNext, seedNext);
+    await operator.awaitPages();
+  }
+
+  async function crawlSite(site: Site): Promise<void> {
+    await operator.seed(crawl.publish('a.example', site));
+    await operator.awaitPages();
+  }
+
+  /** Crawls a site, and skips to shortly before its recrawl. An early recrawl shows at the stop on the way. */
+  async function crawlLastWeek(site: Site): Promise<void> {
+    const dueAt = world.now() + weekMs;
+    await operator.crawlInAdvance([crawl.publish('a.example', site)]);
+    await world.skip(weekMs - hourMs);
+    await operator.seed(home);
+    await operator.read(home);
+    await world.skip(dueAt - world.now() - 20_000);
+  }
+
+  async function recrawl(site: Site): Promise<void> {
+    crawl.startTiming();
+    crawl.publish('a.example', site);
+    await operator.awaitPages();
+  }
+
+  return {
+    'A page links to another host': {
+      async play() {
+        crawl.publish('a.example', { disallow: ['/cart'], pages: { '/': { links: ['/cart', otherHome] } } });
+        crawl.publish('b.example', { pages: { '/': { links: [home] } } });
+        await world.race(() => operator.seed(home));
+        await operator.awaitPages();
+      },
+    },
+    'A seed arrives while its host is being crawled': {
+      play: () => raceSeeds(home, `${home}new`),
+      faults: ['pause'],
+    },
+    'A URL is seeded twice': {
+      play: () => raceSeeds(home, `${home}#top`),
+      faults: ['pause', 'crash-without-retry', 'cache-loss'],
+    },
+    'Seeds keep arriving for a slow host': {
+      async play() {
+        const paths = numbered('/item/', 12);
+        const pages = Object.fromEntries(paths.map((path, index) => [path, { isSlow: index < 3 }]));
+        crawl.publish('a.example', { pages });
+        for (const path of paths) {
+          await operator.seed(`https://a.example${path}`);
+          await operator.seed(`${home}item/1`);
+          await world.sleep(700);
+        }
+        await operator.awaitPages();
+      },
+    },
+    'Each seed arrives just after the last page of its host': {
+      async play() {
+        for (const [index, url] of numbered(`${home}item/`, 5).entries()) {
+          await operator.seed(url);
+          while (!crawl.isFinished) {
+            await world.sleep(20);
+            crawl.checkProgress();
+          }
+          await world.sleep(60 * index);
+        }
+      },
+    },
+    'The workers are busy while URLs become due': {
+      async play() {
+        crawl.hasFailures = true;
+        await crawlSite(catalogue());
+        await world.withBusyWorkers(4_000, async () => {
+          for (const url of [home, ...numbered(`${home}item/`, 4), otherHome]) await operator.seed(url);
+        });
+        await operator.awaitPages();
+      },
+    },
+    'One page has many spellings': {
+      async play() {
+        const spellings = [`https://A.Example/item?id=1`, `${home}item?utm_id=2&utm_term=x&id=1#top`];
+        const links = [...spellings, '/item?id=1&utm_source=a', '/?utm_medium=b', 'https://A.EXAMPLE/other'];
+        for (const url of spellings) await operator.read(url);
+        await crawlSite({ pages: { '/': { links }, '/item?id=1': {} } });
+        for (const url of spellings) await operator.seed(url);
+        await world.sleep(crawl.limitMs);
+        for (const url of spellings) await operator.read(url);
+      },
+    },
+    'Different pages have similar URLs': {
+      async play() {
+        const similar = ['/a', '/a/', '/a?id=1', '/a?id=2', '/a?utm=1', '/a?no_utm_id=1', '/a?id=utm_1'];
+        await operator.seed(crawl.publish('www.a.example', catalogue(similar)));
+        await operator.seed(crawl.publish('a.example.org', catalogue(['/a'])));
+        const words = lookAlikeTexts.flat().filter((text) => /^\w{1,20}$/.test(text));
+        const long = numbered(`/${'x'.repeat(300)}`, 2);
+        await crawlSite(catalogue([...long, ...words.map((word) => `/${word}`)]));
+      },
+    },
+    'Pages have empty, odd and equal texts': {
+      async play() {
+        const site = catalogue(['/0']);
+        for (const [index, text] of [...awkwardTexts, 'Copy', 'Copy'].entries())
+          site.pages[`/${index}`] = { text, links: [`/${index + 1}`] };
+        await crawlSite(site);
+      },
+    },
+    'Rules forbid some paths, and one whole host': {
+      async play() {
+        await operator.seed(crawl.publish('b.example', { ...catalogue(), disallow: ['/'] }));
+        await operator.seed(crawl.publish('c.example', { ...catalogue(['/cart']), disallow: [] }));
+        const forbidden = [
+          '/cart',
+          '/cart?id=1',
+          '/cartoons',
+          '/Admin/users',
+          '/a.b',
+          ...numbered('/cart/', 3),
+        ];
+        const allowed = ['/my/cart', '/Cart', '/Admin', '/axb', '/car'];
+        await crawlSite({ ...catalogue([...forbidden, ...allowed]), disallow: ['/cart', '/Admin/', '/a.b'] });
+      },
+    },
+    'A page has 60 links, and most are broken': {
+      async play() {
+        await operator.seed(
+          crawl.publish('a.example', { pages: { '/': { links: [...numbered('/gone/', 59), otherHome] } } }),
+        );
+        await world.sleep(8_000);
+        await operator.seed('https://c.example/');
+        await operator.awaitFetches();
+        for (const url of numbered(`${home}seed/`, 11)) await operator.seed(url);
+        await world.sleep(minuteMs);
+      },
+    },
+    'A page and a robots.txt keep answering 503': {
+      async play() {
+        await operator.seed(crawl.publish('b.example', { ...catalogue(), robotsFailures: 22 }));
+        await crawlSite({
+          pages: {
+            '/': { links: ['/busy', '/fine'] },
+            '/busy': { failures: 32, links: ['/last'] },
+            '/fine': {},
+          },
+        });
+      },
+    },
+    'A page answers 503 as its host reaches the page budget': {
+      async play() {
+        const site = calendar();
+        site.pages['/?month=19'] = { failures: 2 };
+        await crawlSite(site);
+      },
+    },
+    'Rules change overnight': {
+      async setup() {
+        const otherSite = { ...catalogue(), disallow: ['/new'] };
+        const homes = [crawl.publish('a.example', catalogue()), crawl.publish('b.example', otherSite)];
+        await operator.crawlInAdvance(homes);
+        await world.skip(12 * hourMs);
+        await operator.crawlInAdvance([`${home}noon`]);
+        await world.skip(12 * hourMs + 5 * minuteMs);
+      },
+      async play() {
+        crawl.startTiming();
+        crawl.publish('a.example', { ...catalogue(), disallow: ['/cart'], robotsFailures: 1 });
+        crawl.publish('b.example', catalogue());
+        for (const url of [`${home}cart`, `${home}new`, `${otherHome}new`]) await operator.seed(url);
+        await operator.awaitPages();
+      },
+    },
+    'A site has changed a week later': {
+      setup: () =>
+        crawlLastWeek({
+          pages: {
+            '/': { links: ['/busy', '/cart', '/later', '/same'] },
+            '/busy': {},
+            '/cart': {},
+            '/same': {},
+          },
+        }),
+      async play() {
+        const pages = {
+          '/': { text: 'Sale', links: ['/new'] },
+          '/busy': { failures: 3 },
+          '/later': {},
+          '/same': { links: ['/more'] },
+        };
+        const readMeanwhile = async (): Promise<void> => {
+          while (!crawl.isFinished) {
+            await operator.read(`${home}busy`);
+            await operator.read(home);
+            await world.sleep(2_000);
+          }
+        };
+        await Promise.all([recrawl({ pages, disallow: ['/cart'] }), readMeanwhile()]);
+      },
+    },
+    'A page has been deleted a week later': {
+      setup: () => crawlLastWeek(catalogue()),
+      play: () => world.race(() => recrawl({ pages: {} })),
+      faults: ['error'],
+    },
+    'A trap is recrawled in the next two weeks': {
+      async setup() {
+        await crawlLastWeek(calendar());
+        const dueAt = world.now() + weekMs;
+        await world.skip(10_000);
+        await operator.crawlInAdvance([]);
+        await world.skip(dueAt - world.now() - 10_000);
+      },
+      async play() {
+        await recrawl(calendar());
+        await world.sleep(30_000);
+      },
+    },
+  };
+}
