@@ -7,7 +7,7 @@ lessons: [designs/crawler]
 version: 1
 
 budget: 1400
-bestCost: 642
+bestCost: 612
 prices:
   {
     database: 492,
@@ -28,9 +28,9 @@ handlers:
     polite: Requests to one host are sent at least 1 s apart, also after a crash or the loss of a cache. The check tolerates 100 ms less, or 600 ms less after a pause in the last stage.
     robots: A URL is fetched only if its host’s `robots.txt`, as read in the last 24 hours, allows it.
     only-due: A URL is fetched only when it is due. A failed call, a crash or a redelivery may repeat a fetch that was in progress.
-    progress: While a host has allowed URLs that are due, it waits at most 5 s for the next fetch of one. Failures may add 15 s.
+    progress: While a host has allowed URLs that are due, it waits at most 5 s for the next fetch of one. Each failure may add 15 s.
     page-budget: At most 30 different URLs of a host are ever fetched, whatever their status. Once you have fetched 20, you may ignore its other URLs.
-    stored: Within 5 s of a fetch, `page` returns its result. Failures may add 15 s.
+    stored: Within 5 s of a fetch, `page` returns its result. Each failure may add 15 s.
   stages:
     - id: fetch
       title: Fetch the seeds
@@ -59,8 +59,8 @@ components:
     title: Operators and indexer
     settings:
       operations:
-        seed: { type: write, perSecond: 12 }
-        page: { type: read, perSecond: 20 }
+        seed: { type: write, perSecond: 14 }
+        page: { type: read, perSecond: 10 }
     calls: { settings: { tries: 3, timeoutMs: 3000 } }
   web:
     kind: external

@@ -35,7 +35,7 @@ read-for-each-link:
   scenario: normal
   from: urls-and-hosts
   parts:
-    db: { cores: 8 }
+    db: { shards: 5 }
   handlers:
     - { replace: 'await cache.getMany(urls).catch(() => [])', with: '[]' }
     - { replace: 'await Promise.allSettled(unseen.map((url) => cache.set(url, true)));', with: '' }

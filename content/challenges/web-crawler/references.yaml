@@ -8,7 +8,8 @@ urls-and-hosts:
     queue-2: { everyMs: 500, calls: [{ to: db }, { to: queue }] }
     cache: {}
     db:
-      cores: 4
+      shards: 3
+      cores: 2
       tables:
         urls:
           columns: { host: string, url: string, dueAt: number, isCounted: boolean, text: string? }
@@ -34,7 +35,7 @@ document-per-host:
   parts:
     users: { calls: [{ to: api }] }
     api: { calls: [{ to: db }, { to: objects }] }
-    queue: { workers: 3, everyMs: 500, calls: [{ to: db }, { to: objects }, { to: web }] }
+    queue: { workers: 2, everyMs: 500, calls: [{ to: db }, { to: objects }, { to: web }] }
     objects: {}
     db:
       cores: 4

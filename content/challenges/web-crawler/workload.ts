@@ -10,6 +10,7 @@ const portals = ['news.example', 'social.example', 'wiki.example'];
 const portalPaths = numbered('/topic/', 16);
 const portalLinks = portals.flatMap((host) => portalPaths.map((path) => `https://${host}${path}`));
 const finishedHosts = 200;
+const auditedPages = 200;
 /** A slow page takes this many times as long as the others. */
 const slowFactor = 15;
 /** The time that the crawl gets after the last seed, by scenario. */
@@ -17,9 +18,8 @@ const settleTimes: Record<string, number> = {
   seeds: 12_000,
   links: 70_000,
   normal: 12_000,
-  'network-outage': 35_000,
-  crashes: 35_000,
 };
+const settleMsAfterFaults = 45_000;
 
 const workload: Workload<Api, ThirdParties> = (world) => {
   const { random, scenario } = world;
@@ -91,11 +91,12 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       },
     },
     // A story waits for its own crawl.
-    settleMs: world.isSearch ? 1_500 : (settleTimes[scenario] ?? 35_000),
+    settleMs: world.isSearch ? 1_500 : (settleTimes[scenario] ?? settleMsAfterFaults),
     async audit() {
       crawl.checkProgress();
       crawl.stopTiming();
-      for (const url of crawl.urls.keys()) await operator.read(url);
+      const latest = [...crawl.urls.keys()].slice(-auditedPages);
+      for (const url of latest) await operator.read(url);
     },
   };
 };

@@ -57,8 +57,9 @@ export class Crawl {
   /** The time limit of `progress` and `stored`. */
   get limitMs(): number {
     const { faults, graceMs } = this.#world;
-    const recoveryMs = this.hasFailures || faults.length > 0 ? 15_000 : 0;
-    return 5_000 + recoveryMs + graceMs;
+    // The faults of a scenario last a few seconds, so they can also hit the first retry.
+    const failures = this.hasFailures ? 2 : faults.length;
+    return 5_000 + failures * 15_000 + graceMs;
   }
 
   /** Whether no URL has to be fetched in the next minutes. */

@@ -1,5 +1,5 @@
 /** The stories of the last stage. */
-import { awkwardTexts, hourMs, lookAlikeTexts, minuteMs, type Story, type World } from 'lockstep/lab';
+import { atOnce, awkwardTexts, hourMs, lookAlikeTexts, minuteMs, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import { weekMs, type Crawl } from './crawl.ts';
 import type { Operator } from './operator.ts';
@@ -44,15 +44,42 @@ export function createStories(world: World<Api>, crawl: Crawl, operator: Operato
   return {
     'A page links to another host': {
       async play() {
-        crawl.publish('a.example', { disallow: ['/cart'], pages: { '/': { links: ['/cart', otherHome] } } });
+        crawl.publish('a.example', { pages: { '/': { links: [otherHome] } } });
         crawl.publish('b.example', { pages: { '/': { links: [home] } } });
         await world.race(() => operator.seed(home));
         await operator.awaitPages();
       },
     },
+    'A forbidden URL is seeded': {
+      async play() {
+        await world.race(() => operator.seed(`${home}cart`));
+        await world.sleep(crawl.limitMs);
+      },
+      faults: ['error', 'cache-loss'],
+    },
+    'Several hosts link to a new one at once': {
+      async play() {
+        crawl.publish('b.example', catalogue());
+        await atOnce(4, (index) => {
+          const pages = { '/': { links: [otherHome, otherHome, `${otherHome}${index}`] } };
+          return operator.seed(crawl.publish(`blog-${index}.example`, { pages }));
+        });
+        await operator.awaitPages();
+      },
+    },
+    'A page links to many known URLs': {
+      async play() {
+        const links = numbered(`${home}item/`, 40);
+        for (const url of links) await operator.seed(url);
+        await operator.awaitFetches();
+        await operator.seed(crawl.publish('b.example', { pages: { '/': { links } } }));
+        await operator.awaitFetches();
+        await world.sleep(crawl.limitMs);
+      },
+    },
     'A seed arrives while its host is being crawled': {
       play: () => raceSeeds(home, `${home}new`),
-      faults: ['pause'],
+      faults: ['pause', 'late-write'],
     },
     'A URL is seeded twice': {
       play: () => raceSeeds(home, `${home}#top`),
@@ -132,7 +159,7 @@ export function createStories(world: World<Api>, crawl: Crawl, operator: Operato
           '/cartoons',
           '/Admin/users',
           '/a.b',
-          ...numbered('/cart/', 3),
+          ...numbered('/cart/', 15),
         ];
         const allowed = ['/my/cart', '/Cart', '/Admin', '/axb', '/car'];
         await crawlSite({ ...catalogue([...forbidden, ...allowed]), disallow: ['/cart', '/Admin/', '/a.b'] });
