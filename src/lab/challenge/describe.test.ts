@@ -15,7 +15,8 @@ import {
 it.each([
   [401, [], 'exceeds the budget of $400'],
   [400, ['solved'], 'within the budget of $400'],
-  [150, ['solved', 'optimised'], 'beats the best known cost of $200'],
+  [150, ['solved', 'optimised'], '$150 a month, and is optimised: no cheaper solution is known.'],
+  [200, ['solved', 'optimised'], 'the best known cost is $200'],
   [210, ['solved', 'optimised'], 'the best known cost is $200'],
 ])('compares a cost of %d with the budget', (cost, marks, text) => {
   expect(describeCost(challengeWith({}), { cost, marks })).toContain(text);

@@ -30,7 +30,7 @@ export function describeCost(
   const costs = `The design costs ${dollars(cost)} a month`;
   if (cost > challenge.budget) return `${costs}, which exceeds the budget of ${dollars(challenge.budget)}.`;
   if (marks.includes('optimised') && cost < challenge.bestCost)
-    return `${costs}, and is optimised: it beats the best known cost of ${dollars(challenge.bestCost)}.`;
+    return `${costs}, and is optimised: no cheaper solution is known.`;
   if (marks.includes('optimised'))
     return `${costs}, and is optimised: the best known cost is ${dollars(challenge.bestCost)}.`;
   return `${costs}, within the budget of ${dollars(challenge.budget)}.`;

@@ -8,9 +8,12 @@ import { openJournal, tabJournal } from '../../../browser/storage/journal.ts';
 import { emptyResults, type DesignVerdict } from '../../../browser/storage/records.ts';
 import { memoryStorage } from '../../../browser/storage/storage-fixture.ts';
 import { loadChallenge } from '../../../loaders/challenges/challenges.ts';
+import { judgeIdOf } from '../../../loaders/challenges/judge-id.ts';
+import { challengeWithHandlers } from '../../../lab/challenge/challenge-fixture.ts';
 import { judge } from '../../../lab/challenge/judge.ts';
 import { measureRun, type RunConfig } from '../../../lab/engine/measure.ts';
 import { sheetOf } from './challenge-sheet.ts';
+import { outcomeWithoutResults } from './outcome.ts';
 import { failedTitles, packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
 import { storeResults } from './use-saved-results.ts';
 
@@ -105,4 +108,28 @@ test('failed scenarios outlast a rejected design, until a verdict replaces them'
   expect(await submit('failed', ['Crash'])).toEqual(['Crash']);
   expect(await submit('rejected', [])).toEqual(['Crash']);
   expect(await submit('solved', [])).toEqual([]);
+});
+
+const released = challengeWithHandlers();
+
+test.each([
+  ['budget', { budget: 300 }],
+  ['best cost', { bestCost: 100 }],
+  ['workload', { handlers: released.handlers && { ...released.handlers, workload: 'more stories' } }],
+])('marks outlast a change of the %s, and the worse verdicts that follow', async (_, change) => {
+  const database = memoryStore();
+  const open = () =>
+    retryingStore(database, tabJournal(openJournal(memoryStorage(), 'waiting')), () => undefined);
+  const marks = ['stage:only', 'solved', 'optimised'];
+  const earlier = { ...stored, judgeId: await judgeIdOf(released, []) };
+  await storeResults(open(), slug, marks, earlier);
+
+  const judgeId = await judgeIdOf({ ...released, ...change }, []);
+  const reopened = await open().readResults(slug);
+  expect(await unpackVerdict(earlier, judgeId)).toBeUndefined();
+  expect(outcomeWithoutResults(reopened.passed, 1, true).heading).toBe('Already solved and optimised');
+
+  await storeResults(open(), slug, ['stage:only', 'solved'], { at: 6, judgeId, failed: [] });
+  await storeResults(open(), slug, [], { at: 7, judgeId, failed: ['Normal load'] });
+  expect(await open().readResults(slug)).toMatchObject({ passed: marks, passedAt: reopened.passedAt });
 });
