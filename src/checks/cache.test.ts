@@ -33,6 +33,13 @@ it('repeats work only for new inputs or new code, also after a run that did not 
   expect(await run('a', 'two')).toBe(true);
 });
 
+it('shares work that is still running', async () => {
+  const cache = await openCache(newCache().name, 'one');
+  const work = vi.fn(() => Promise.resolve('A'));
+  expect(await Promise.all([cache.memoize('a', work), cache.memoize('a', work)])).toEqual(['A', 'A']);
+  expect(work).toHaveBeenCalledOnce();
+});
+
 it('does not keep a rejection', async () => {
   const { name, run } = newCache();
   const cache = await openCache(name, 'one');

@@ -1,10 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Impostor, Reference } from '../../lab/challenge/schema.ts';
 import { measureRun, type Measurement, type RunConfig } from '../../lab/engine/measure.ts';
 import { copyExample, loadExample } from '../../loaders/challenges/challenge-fixture.ts';
 import { loadChallenge, type LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { challengeSecrets } from '../assignments/challenge-secrets.ts';
 import { checkChallenge } from './check-challenge.ts';
+import { checkDeployments } from './check-deployments.ts';
 import { checkVariants } from './check-variants.ts';
 
 const example = await loadExample();
@@ -62,6 +63,44 @@ it('finds a reference without headroom, and an impostor that fails anyway, only 
   expect(await problemsOf({ impostors }, false, atTheLimit)).toMatch(
     /10 % more traffic[^]*does not need that scenario/,
   );
+});
+
+describe('a smaller deployment', () => {
+  const wasteful = { ...first, parts: { ...first.parts, app: { ...first.parts['app'], instances: 6 } } };
+  const check = (bestCost: number, run = simulate, all = scenarios) =>
+    checkDeployments({ ...example, scenarios: all, challenge: { ...challenge, bestCost } }, [wasteful], run);
+
+  it('is a warning if it is solved well below the best cost, and keeps the spare that a crash needs', async () => {
+    expect(await check(500)).toMatchObject({
+      problems: [],
+      reminders: [expect.stringContaining('for $273, after `app.instances: 2`.')],
+    });
+  });
+
+  it('may be up to 10 % cheaper than the best cost', async () => {
+    expect((await check(300)).reminders).toBeUndefined();
+  });
+
+  it('must pass the search too', async () => {
+    const searches = scenarios.map((each) => ({
+      ...each,
+      id: 'search',
+      seconds: 1,
+      faults: [],
+      explore: { pauseMs: 500 },
+    }));
+    const failsSearch = async (run: RunConfig) => ({
+      ...(await simulate(run)),
+      ...(run.exact?.seconds === 1 && { met: false }),
+    });
+    expect((await check(500, failsSearch, [...scenarios, ...searches])).reminders).toBeUndefined();
+  });
+
+  it('is not run if it cannot be cheap enough', async () => {
+    const counted = vi.fn(simulate);
+    await check(100, counted);
+    expect(counted).toHaveBeenCalledTimes(scenarios.length + 1);
+  });
 });
 
 describe('a trick that solves the challenge', () => {

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { Simulate } from '../../lab/challenge/judge.ts';
 import type { Reference, Scenario } from '../../lab/challenge/schema.ts';
@@ -118,4 +118,41 @@ it('repeats a search with another seed but no more traffic, and tries the starte
   expect(loads).toMatchObject({ search: 1, normal: 1.1 });
   const starter = loaded.challenge.handlers?.starter ?? '';
   expect(scenariosOf(starter)).toEqual(['launch', 'heavy', 'normal', 'search']);
+});
+
+it('does not repeat the mutants for a tight reference with the same handlers', async () => {
+  const loaded = await loadLikes({});
+  const references = loaded.references.flatMap((each) => [each, { ...each, name: 'small', tight: true }]);
+  expect(await checkMutants({ ...loaded, references }, references, fakeSimulator().simulate)).toHaveLength(1);
+});
+
+describe('a limit of 1,000 rows', () => {
+  async function checkQuery(simulate: Simulate, listed: Record<string, string> = {}) {
+    const loaded = await loadLikes({ harmlessMutants: { counter: listed } });
+    const counting = handlers.replace(
+      '() => 0',
+      '({ post }, { db }) => (await db.likes.query({ post })).length',
+    );
+    const references = loaded.references.map((each) => ({ ...each, handlers: counting }));
+    return checkMutants({ ...loaded, references }, references, simulate);
+  }
+
+  it('is only a warning if it survives', async () => {
+    const { simulate } = fakeSimulator(({ program }) => ({ met: program?.handlers.includes('limit: 1000') }));
+    expect(await checkQuery(simulate)).toMatchObject([
+      { problems: [], reminders: [expect.stringContaining('`limit db.likes.query to 1000 in count`')] },
+    ]);
+  });
+
+  it('saves the runs of a limit of 20 if it is caught', async () => {
+    const { simulate, scenariosOf } = fakeSimulator(failsIn('search'));
+    await checkQuery(simulate);
+    expect([scenariosOf('limit: 1000'), scenariosOf('limit: 20')]).toEqual([['search'], []]);
+  });
+
+  it('is not tried if a limit of 20 is harmless', async () => {
+    const { simulate, scenariosOf } = fakeSimulator();
+    await checkQuery(simulate, { 'limit db.likes.query to 20 in count': reason });
+    expect([scenariosOf('limit: 1000'), scenariosOf('limit: 20')]).toEqual([[], ['search']]);
+  });
 });

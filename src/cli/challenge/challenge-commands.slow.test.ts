@@ -1,4 +1,4 @@
-import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises';
+import { appendFile, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { GradeRow } from '../../classroom/row.ts';
@@ -23,6 +23,18 @@ it('a new challenge passes the check', async () => {
   const { ok, output } = await lockstep('challenge', 'check', 'shop', '--quick', '--json');
   expect(JSON.parse(output)).toMatchObject({ ok: true, failed: 0, challenges: [{ slug: 'shop' }] });
   expect(ok).toBe(true);
+});
+
+it('a warning fails the check only with `--strict`', async () => {
+  await lockstep('challenge', 'new', 'roomy');
+  const file = join(course, 'content/challenges/roomy/challenge.yaml');
+  const rules = await readFile(file, 'utf8');
+  await writeFile(file, rules.replace(/, duplicates: 0/, ''));
+  await rm(join(file, '../tricks.yaml'));
+  const warned = await lockstep('challenge', 'check', 'roomy');
+  expect(warned).toEqual({ ok: true, output: expect.stringContaining('! no cheap trick') });
+  const strict = await lockstep('challenge', 'check', 'roomy', '--strict');
+  expect(strict).toEqual({ ok: false, output: expect.stringContaining('✗ no cheap trick') });
 });
 
 it('`judge` explains a failure, and `search` prints a cheaper design', async () => {
@@ -94,6 +106,7 @@ describe('with handlers', () => {
       ['check', 'judge', 'search'].map((command) => lockstep('challenge', command, 'likes')),
     );
     expect(checked).toEqual({ ok: true, output: expect.stringContaining('✓ the code has no type errors') });
+    expect(checked?.output).not.toMatch(/^ {2}! /m);
     expect(judged).toEqual({ ok: false, output: expect.stringMatching(/add a service[^]*`counter`/) });
     expect(searched).toEqual({ ok: false, output: expect.stringContaining('has handlers') });
   });

@@ -48,7 +48,7 @@ function mayBeZero(field: string, declaration: ts.Node): boolean {
   return commentOf(documented)
     .split(/\.\s/)
     .filter((sentence) => !ts.isMethodSignature(documented) || sentence.includes(`\`${field}\``))
-    .some((sentence) => /(?<!above|than) 0(?!\.?\d)/.test(sentence));
+    .some((sentence) => /(?<!above|than) 0(?!\.?\d)/i.test(sentence));
 }
 
 /** Keys such as `${user}:${id}` lose their separator, or their first part. */

@@ -6,7 +6,7 @@ minutes: 10
 concepts: [data modelling, lost updates]
 version: 1
 budget: 500
-bestCost: 307
+bestCost: 184
 seconds: 3
 objective: { p99Ms: 100, errors: 0.01 }
 handlers:

@@ -5,6 +5,7 @@ counter:
     users: { calls: [{ to: api }] }
     api: { calls: [{ to: db }] }
     db:
+      cores: 2
       tables:
         likes: &likes { columns: { post: number, user: number }, partitionKey: [post], sortKey: [user] }
         posts: { columns: { post: number, likes: number }, partitionKey: [post] }

@@ -22,6 +22,7 @@ export default ((world) => {
       like: (post) => Promise.all([like(post), like(post)]),
       count: (post) => world.call('count', { post }),
     },
+    anyOrder: true,
     stories: {
       'Two users like a post': {
         async play() {

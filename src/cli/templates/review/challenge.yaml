@@ -6,7 +6,7 @@ minutes: 10
 concepts: [data modelling, lost updates]
 version: 1
 budget: 500
-bestCost: 307
+bestCost: 184
 seconds: 3
 objective: { p99Ms: 100, errors: 0.01 }
 handlers:
@@ -32,6 +32,7 @@ start:
   users: { calls: [{ to: api }] }
   api: { calls: [{ to: db }] }
   db:
+    cores: 2
     tables:
       likes: { columns: { post: number, user: number }, partitionKey: [post], sortKey: [user] }
       posts: { columns: { post: number, likes: number }, partitionKey: [post] }
