@@ -36,14 +36,14 @@ export function openSimulationPool(size = availableParallelism()): SimulationPoo
   /** A thread that has thrown never responds again, so all later runs fail too. */
   let failure: unknown;
   const limit = createLimiter(size);
-  const inSandbox: Simulate<Measurement> = async (run) => {
+  const inSandbox: Simulate<Measurement> = async (run, signal) => {
     const [simulator, engine] = await loadSandbox();
-    return limit(() => runHandlersInSandbox(simulator, run, createNodeRuntime(engine)));
+    return limit(() => runHandlersInSandbox(simulator, run, createNodeRuntime(engine), { signal }));
   };
   return {
-    simulate: (run) =>
+    simulate: (run, signal) =>
       run.program
-        ? inSandbox(run)
+        ? inSandbox(run, signal)
         : withWorker(async (worker) => {
             if (failure !== undefined) throw failure;
             worker.postMessage(run);

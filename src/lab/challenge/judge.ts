@@ -23,8 +23,11 @@ interface RunFailure {
   isMistake?: boolean;
 }
 
-/** Runs `measureRun`, perhaps on another thread. */
-export type Simulate<Result = RunOutcome> = (run: RunConfig) => Promise<Result | RunFailure>;
+/** Runs `measureRun`, perhaps on another thread. `signal` is aborted if the result is no longer needed. */
+export type Simulate<Result = RunOutcome> = (
+  run: RunConfig,
+  signal?: AbortSignal,
+) => Promise<Result | RunFailure>;
 
 export interface ScenarioVerdict<Result = RunOutcome> {
   id: string;
@@ -158,7 +161,7 @@ export async function judgeScenario<Result extends RunOutcome>(
   return { id, title, state, missed: result.violations.map(({ text }) => text), result };
 }
 
-/** Runs the normal load and all scenarios concurrently, and stages one after another. */
+/** Runs the normal load and all scenarios concurrently, and reports stages one after another. */
 export async function judge<Result extends RunOutcome>(
   challenge: Challenge,
   scenarios: readonly Scenario[],
@@ -171,8 +174,19 @@ export async function judge<Result extends RunOutcome>(
   const bypasses = findBypasses(challenge, design);
   if (bypasses.length > 0) return rejected(bypasses);
   const all = [normalScenario(challenge), ...scenarios];
+  const controller = new AbortController();
+  const simulateUntilEnd: Simulate<Result> = (config) => simulate(config, controller.signal);
+  const started = new Map<Scenario, Promise<ScenarioVerdict<Result>>>();
+  const start = (scenario: Scenario): Promise<ScenarioVerdict<Result>> => {
+    const verdict =
+      started.get(scenario) ?? judgeScenario(challenge, design, scenario, simulateUntilEnd, options);
+    started.set(scenario, verdict);
+    // It may be awaited much later, or never.
+    verdict.catch(() => undefined);
+    return verdict;
+  };
   const run = async (scenario: Scenario): Promise<ScenarioVerdict<Result>> => {
-    const verdict = await judgeScenario(challenge, design, scenario, simulate, options);
+    const verdict = await start(scenario);
     onScenario?.(verdict);
     return verdict;
   };
@@ -180,14 +194,25 @@ export async function judge<Result extends RunOutcome>(
   const verdicts: ScenarioVerdict<Result>[] = [];
   const marks: ChallengeMark[] = [];
   const { stages } = challenge.handlers;
-  for (const [index, stage] of stages.slice(0, maxStages).entries()) {
-    verdicts.push(...(await Promise.all(all.filter(({ id }) => stage.scenarios.includes(id)).map(run))));
+  const scenariosOf = (stage: (typeof stages)[number]): Scenario[] =>
+    all.filter(({ id }) => stage.scenarios.includes(id));
+  const judgedStages = stages.slice(0, maxStages);
+  const staged = judgedStages.flatMap(scenariosOf);
+  // A search takes the longest, so it runs beside the stages before it.
+  const searches = staged.filter(({ explore }) => explore);
+  if (!stopAtFailure) for (const scenario of [...searches, ...staged]) void start(scenario);
+  for (const [index, stage] of judgedStages.entries()) {
+    const running = scenariosOf(stage).map(run);
+    // Most submissions fail the first stage, which therefore has all cores.
+    if (index > 0) for (const search of searches) void start(search);
+    verdicts.push(...(await Promise.all(running)));
     const isPassed =
       verdicts.every(({ state }) => state === 'passed') && (costIn(verdicts) ?? 0) <= challenge.budget;
     if (isPassed && marks.length === index) marks.push(`stage:${stage.id}`);
     else if (stopAtFailure) break;
   }
   verdicts.push(...(await Promise.all(scenarios.filter((one) => one.private).map(run))));
+  controller.abort();
   const verdict = conclude(challenge, verdicts);
   if (maxStages < stages.length && verdict.state === 'solved')
     return { ...verdict, state: 'not-judged', marks };

@@ -43,6 +43,26 @@ it('can leave out the stages after a failed one', async () => {
 });
 
 it.each([
+  ['launch', true, ['launch'], ['launch']],
+  ['normal', true, ['launch', 'normal', 'crash'], ['launch', 'normal']],
+  ['launch', false, ['crash', 'launch', 'normal'], ['launch', 'normal', 'crash']],
+])(
+  'starts a search early: if %s fails and `stopAtFailure` is %s, runs %j and reports %j',
+  async (id, stopAtFailure, started, reported) => {
+    const withSearch = [scenario('launch'), scenario('crash', { explore: { pauseMs: 500 } })];
+    const simulate = vi.fn(failing(id));
+    const ids: string[] = [];
+    await judge(challenge, withSearch, parts, simulate, {
+      stopAtFailure,
+      onScenario: (done) => ids.push(done.id),
+    });
+    expect(simulate.mock.calls.map(([run]) => run.program?.scenario)).toEqual(started);
+    expect(ids).toEqual(reported);
+    expect(simulate.mock.lastCall?.[1]?.aborted).toBe(true);
+  },
+);
+
+it.each([
   [1, ['stage:correct']],
   [2, ['stage:correct', 'stage:scale']],
   [3, [...allStages, 'solved']],
