@@ -1,7 +1,7 @@
 /**
  * The time for the whole verdict on the first reference of each challenge with handlers, in the sandboxed processes that
  * `grade` uses, one for each core. Each is the median of `--count` verdicts. `challenge` times the same in a browser.
- * The last column is the median time in which the search finds a mutant of that reference.
+ * The last column is the median time in which the search finds a mutant of that reference, from a sample.
  */
 import { mutantsOf } from '../src/checks/challenge/mutants/mutants.ts';
 import { openSimulationPool, type SimulationPool } from '../src/checks/challenge/simulation-pool.ts';
@@ -10,6 +10,7 @@ import { admit } from '../src/lab/challenge/admit.ts';
 import { judge, judgeScenario } from '../src/lab/challenge/judge.ts';
 import type { Measurement } from '../src/lab/engine/measure.ts';
 import { loadChallenges, type LoadedChallenge } from '../src/loaders/challenges/challenges.ts';
+import { cpuSeconds } from './cpu-time.ts';
 import { casesOf, type BenchOptions } from './options.ts';
 import type { Row } from './table.ts';
 
@@ -17,8 +18,13 @@ interface TimedVerdict {
   runs: number;
   requests: number;
   histories: number;
+  'left out': number;
+  'CPU, ms': number;
   ms: number;
 }
+
+/** A reference has dozens of mutants, and each takes seconds. */
+const sampledMutants = 3;
 
 export default async function benchHandlers(rounds = 3, options: BenchOptions): Promise<Row[]> {
   const all = (await loadChallenges()).filter(({ challenge }) => challenge.handlers);
@@ -48,14 +54,18 @@ function medianOf<Timed extends { ms: number }>(timed: readonly Timed[]): Timed 
 async function timeVerdict(loaded: LoadedChallenge, pool: SimulationPool): Promise<TimedVerdict> {
   const { challenge, scenarios, references } = loaded;
   const { parts = {}, handlers } = references[0] ?? {};
+  const cpuBefore = (await cpuSeconds()) ?? NaN;
   const start = performance.now();
   const verdict = await judge<Measurement>(challenge, scenarios, parts, pool.simulate, { handlers });
   const ms = Math.round(performance.now() - start);
+  const cpuAfter = (await cpuSeconds()) ?? NaN;
+  const cpuMs = Math.round((cpuAfter - cpuBefore) * 1_000);
   if (verdict.state !== 'solved') throw new Error(`${challenge.slug}: the verdict is “${verdict.state}”.`);
   const results = verdict.scenarios.map(({ result }) => result);
   const requests = sum(results.map((result) => result?.sent ?? 0));
   const histories = sum(results.map((result) => result?.handlers?.search?.histories ?? 0));
-  return { runs: results.length, requests, histories, ms };
+  const skipped = sum(results.map((result) => result?.handlers?.search?.skipped ?? 0));
+  return { runs: results.length, requests, histories, 'left out': skipped, 'CPU, ms': cpuMs, ms };
 }
 
 async function timeFailures(
@@ -70,8 +80,10 @@ async function timeFailures(
   if (!design || !search) return [];
   const harmless = Object.keys(harmlessMutants?.[reference.name] ?? {});
   const timed: { ms: number }[] = [];
-  for (const { name, handlers } of casesOf(mutantsOf(challenge, reference), options)) {
-    if (harmless.includes(name)) continue;
+  const harmful = mutantsOf(challenge, reference).filter(({ name }) => !harmless.includes(name));
+  const stride = Math.ceil(harmful.length / sampledMutants);
+  const sample = harmful.filter((_, index) => index % stride === 0);
+  for (const { handlers } of casesOf(sample, options)) {
     const start = performance.now();
     const { state } = await judgeScenario(challenge, design, search, pool.simulate, { handlers });
     if (state === 'failed') timed.push({ ms: Math.round(performance.now() - start) });
