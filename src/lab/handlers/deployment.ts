@@ -4,56 +4,47 @@ import { print } from '../../kit/print.ts';
 import { encodeFailure } from '../engine/core/failure.ts';
 import type { ComponentState, Instance } from '../engine/core/state.ts';
 import { hasClient } from '../model/kinds.ts';
-import type { HandlerRandom } from './handler-random.ts';
-import { failures, Invocation, type Process, type RunState } from './invocation.ts';
-import type { Exports, RealmHost } from './realm.ts';
+import { Invocation, type Process, type RunState } from './invocation.ts';
+import type { Processes } from './processes.ts';
 import { destinationsOf } from './routes.ts';
 import { CacheNodes } from './stores/cache-nodes.ts';
 import { CacheClient } from './stores/cache.ts';
+import { failures } from './stores/call-error.ts';
 import { Database } from './stores/database.ts';
 import { ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
 import { DelayedMessages, mergeMessages, QueueClient } from './stores/queue.ts';
 import { Session } from './stores/session.ts';
 import { createDatabaseClient } from './stores/table-client.ts';
-import type { Done, HandlerTask, Origin, Reply } from './task.ts';
-import { addStep, createStep, relevance, Trail, type Step } from './trail.ts';
+import { thirdPartyClient, type Method } from './stores/third-party.ts';
+import type { Done, HandlerTask, Origin } from './task.ts';
+import { addStep, createStep, relevance, Trail } from './trail.ts';
 import { codeName, copy, explainMissing, measure, UsageError } from './values.ts';
-import type { Script, ThirdPartyMethod } from './workload.ts';
+import type { Script } from './workload.ts';
 
-type Method = ThirdPartyMethod<(input: unknown) => unknown>;
 type Connect = (invocation: Invocation) => object;
 
 /** The chance that a fault crashes the handler that it has chosen after each further call. */
 const crashChance = 0.4;
-const maxLogLines = 50;
-const maxLogLength = 300;
 
 export class Deployment {
   readonly stores = new Map<ComponentState, Database | Objects>();
   /** How often each handler has run during the run. */
   readonly runs = new Map<string, number>();
-  readonly log: string[] = [];
+  readonly log: string[];
   readonly delayed: DelayedMessages;
   /** Is told of each run of a handler. */
   onInvoke: ((invocation: Invocation) => void) | undefined;
   readonly #run: RunState;
-  readonly #load: (host: RealmHost) => Exports;
-  readonly #random: HandlerRandom;
+  readonly #processes: Processes;
   /** By caller: how to make the client of each component that it is connected to. */
   readonly #connections = new Map<ComponentState, [name: string, connect: Connect][]>();
   /** A service's are by instance. A queue's are its idle workers, and it starts another if it has none. */
-  readonly #processes = new Map<ComponentState, (Process | undefined)[]>();
-  readonly #running = new Map<Process, Origin>();
+  readonly #available = new Map<ComponentState, (Process | undefined)[]>();
 
-  constructor(
-    run: RunState,
-    load: (host: RealmHost) => Exports,
-    random: HandlerRandom,
-    { thirdParties = {} }: Script<object>,
-  ) {
+  constructor(run: RunState, processes: Processes, { thirdParties = {} }: Script<object>) {
     this.#run = run;
-    this.#load = load;
-    this.#random = random;
+    this.#processes = processes;
+    this.log = processes.log;
     this.delayed = new DelayedMessages(run);
     const connectors = new Map(
       run.components.map((each) => [
@@ -62,7 +53,7 @@ export class Deployment {
       ]),
     );
     for (const component of run.components) {
-      this.#processes.set(component, []);
+      this.#available.set(component, []);
       this.#connections.set(
         component,
         destinationsOf(component).map((to) => [codeName(to.id), connectors.get(to) as Connect]),
@@ -72,18 +63,18 @@ export class Deployment {
 
   /** Stops all processes, as a new release does. Their memory is lost. */
   restart(): void {
-    const components = new Set([...this.#running.values()].map(({ component }) => component));
-    for (const { id } of components)
+    for (const { id } of this.#processes.components)
       this.#run.journal.addEvent(id, 'is restarted, and loses its memory', false);
-    this.#stopProcesses();
+    if (this.#run.injector) this.#requeueSleepingWorkers();
+    this.#processes.stop();
     this.delayed.resume();
   }
 
-  #stopProcesses(only?: Instance): void {
-    for (const [process, { instance }] of this.#running) {
-      if ((only ?? instance) !== instance) continue;
-      process.isAlive = false;
-      this.#running.delete(process);
+  /** A story can skip time while a worker waits for a timer. That worker has not acknowledged its messages. */
+  #requeueSleepingWorkers(): void {
+    for (const invocation of this.#processes.invocations) {
+      const isSleeping = invocation.role === 'worker' && invocation.mayBeRunning();
+      if (isSleeping) this.delayed.add({ ...invocation.task, isRepeated: true }, 0);
     }
   }
 
@@ -95,10 +86,10 @@ export class Deployment {
     const down = encodeFailure('down', component.index);
     if (!component.isQueue && task.causes[0]?.isAbandoned) return done(down);
     const causes = task.causes.length > 0 ? task.causes : [this.#startJob(handler)];
-    const processes = this.#processes.get(component) as (Process | undefined)[];
+    const processes = this.#available.get(component) as (Process | undefined)[];
     const index = origin.instance?.index ?? 0;
     let process = component.isQueue ? processes.pop() : processes[index];
-    if (!process?.isAlive) process = this.#startProcess(origin, causes);
+    if (!process?.isAlive) process = this.#processes.start(origin, causes);
     if (!component.isQueue) processes[index] = process;
     const invocation: Invocation = new Invocation(run, task, origin, causes, process, (outcome) => {
       if (component.isQueue && !invocation.isKilled) processes.push(process);
@@ -185,45 +176,6 @@ export class Deployment {
     return to.isQueue ? {} : { ...measure(output, { ...objectLimit, what: 'The response' }), maxAgeMs };
   }
 
-  #startProcess(origin: Origin, causes: readonly Trail[]): Process {
-    const run = this.#run;
-    const name = `instance ${(origin.instance?.index ?? 0) + 1} of \`${origin.component.id}\``;
-    const process: Process = { name, lastCalls: new Map(), handlers: {}, isAlive: true, running: new Set() };
-    this.#running.set(process, origin);
-    const guarded = (work: () => void): void => {
-      run.needsMicrotasks = true;
-      try {
-        if (process.isAlive) work();
-      } catch (error) {
-        run.stop(error, causes);
-      }
-    };
-    const host: RealmHost = {
-      now: () => run.now(),
-      random: this.#random.random,
-      freshRandom: this.#random.freshRandom,
-      onCall: (line) => {
-        run.line = Number(line);
-      },
-      log: (text) => {
-        const log = truncate(text);
-        const { active } = process;
-        if (this.log.length < maxLogLines) this.log.push(log);
-        if (active) run.journal.addLog(active.causes, { handler: active.handler, line: run.line, log });
-      },
-      setTimer: (ms, work) => {
-        const owner = process.active;
-        run.network.setTimer(ms, () => {
-          process.active = owner;
-          run.woken.push({ mayBeRunning: () => process.isAlive });
-          guarded(work);
-        });
-      },
-    };
-    guarded(() => (process.handlers = this.#load(host)));
-    return process;
-  }
-
   /** Creates the contents of a component, and returns how handlers connect to it. */
   #open(component: ComponentState, thirdParties: Record<string, Record<string, Method>>): Connect {
     const { config, id } = component;
@@ -260,57 +212,12 @@ export class Deployment {
     const crashed = (instance: Instance): void => {
       const what = config.kind === 'service' ? `instance ${instance.index + 1} crashes` : 'goes down';
       this.#run.journal.addEvent(id, what, true);
-      this.#stopProcesses(instance);
+      this.#processes.stop(instance);
     };
     component.contents = { crashed, merged: mergeMessages };
   }
 }
 
-/** It copies the characters, because a slice would keep the whole text in memory. */
-function truncate(text: string): string {
-  if (text.length <= maxLogLength) return text;
-  return [...text.split('', maxLogLength - 1), '…'].join('');
-}
-
 const unconnected = explainMissing(
   (name) => `It uses \`${name}\`, but its service or queue is not connected to such a component.`,
 );
-
-function thirdPartyClient(
-  to: ComponentState,
-  methods: Record<string, Method>,
-  invocation: Invocation,
-): object {
-  const client: Record<string, unknown> = {};
-  for (const [name, method] of Object.entries(methods)) {
-    client[name] = (given: unknown) => {
-      const { value: input, kb } = measure(given, { ...objectLimit, what: 'The argument' });
-      const requests = invocation.causes.filter(({ isJob }) => !isJob);
-      const size = method.size?.(input) ?? 1;
-      const serve = (step: Step): Reply => {
-        const served = { step, at: invocation.run.now(), isIgnored: false };
-        invocation.run.journal.thirdPartyCalls.push(served);
-        const output = method.run(input, requests as never, () => {
-          served.isIgnored = true;
-        });
-        const reply = measure(output, objectLimit);
-        return served.isIgnored
-          ? { ...reply, note: 'is ignored, because its idempotency key is not new' }
-          : reply;
-      };
-      return invocation.call(to, `${codeName(to.id)}.${name}`, [input], async ({ send, step }) => {
-        const reply = await send({
-          kind: 'store',
-          to,
-          shard: -1,
-          kb,
-          isWrite: true,
-          size,
-          run: () => serve(step),
-        });
-        return reply.value;
-      });
-    };
-  }
-  return client;
-}

@@ -16,11 +16,12 @@ import { HandlerRandom } from './handler-random.ts';
 import { InstantNetwork } from './instant-network.ts';
 import type { RunState } from './invocation.ts';
 import { runMicrotasks } from './microtasks.ts';
+import { Processes } from './processes.ts';
 import { clearSharedState, loadHandlers, type Instantiate } from './realm.ts';
+import { keepTicking, tickFor, type TickDelay } from './schedules.ts';
 import type { Injector, SentCall } from './search/injector.ts';
 import { Journal } from './story/journal.ts';
 import { Database } from './stores/database.ts';
-import type { HandlerTask } from './task.ts';
 import { codeName } from './values.ts';
 import type { WorkMeter } from './work-meter.ts';
 import type { Script, Story, Workload } from './workload.ts';
@@ -55,9 +56,6 @@ export interface ManualRun {
   /** Resolves to the mistake that has ended the run, if one has. */
   runUntil: (isDone: () => boolean) => Promise<Stop | undefined>;
 }
-
-/** The time from one tick of a schedule to the next. */
-type TickDelay = (everyMs: number) => number;
 
 export class HandlerRun {
   readonly #config: RunConfig;
@@ -117,7 +115,8 @@ export class HandlerRun {
     this.#sleep = (ms) => world.sleep(ms);
     this.#settleMs = (this.#script.settleMs ?? defaultSettleMs) + world.graceMs;
     const loadCode = loadHandlers.bind(undefined, code.handlers);
-    this.#deployment = new Deployment(state, loadCode, handlerRandom, this.#script);
+    const processes = new Processes(state, loadCode, handlerRandom);
+    this.#deployment = new Deployment(state, processes, this.#script);
     this.#users.deployment = this.#instant.deployment = this.#deployment;
     const dispatcher = new HandlerDispatcher(sim, this.#deployment);
     const isManual = history !== undefined && history.story === undefined;
@@ -226,10 +225,7 @@ export class HandlerRun {
   }
 
   async #settle(): Promise<void> {
-    for (const [task, everyMs] of this.#schedules()) {
-      for (let ms = 0; ms === 0 || ms < this.#settleMs; ms += everyMs)
-        this.#instant.setTimer(ms, () => this.#instant.deliver(task));
-    }
+    tickFor(this.#state.components, this.#instant, this.#settleMs);
     await this.#sleep(this.#settleMs);
   }
 
@@ -262,13 +258,7 @@ export class HandlerRun {
       const arrive = recorder.ended || this.#story ? undefined : this.#script.arrivals[codeName(name)];
       if (arrive) void this.#guard(() => arrive(key));
     });
-    for (const [task, everyMs] of this.#schedules()) {
-      const tick = (): void => {
-        dispatcher.enqueueTick(task);
-        dispatcher.setTimer(tickDelay(everyMs), tick);
-      };
-      dispatcher.setTimer(everyMs, tick);
-    }
+    keepTicking(state.components, dispatcher, tickDelay);
   }
 
   #stopArrivals(): void {
@@ -331,14 +321,5 @@ export class HandlerRun {
 
   get #latest(): Stop['causes'] {
     return this.#users.latest ? [this.#users.latest] : [];
-  }
-
-  #schedules(): [task: HandlerTask, everyMs: number][] {
-    return this.#state.components.flatMap((to): [HandlerTask, number][] => {
-      const everyMs = to.config.kind === 'queue' ? to.config.everyMs : undefined;
-      const handler = codeName(to.id);
-      const task: HandlerTask = { kind: 'handler', to, kb: 0, isWrite: true, handler, input: [], causes: [] };
-      return everyMs === undefined ? [] : [[task, everyMs]];
-    });
   }
 }

@@ -1,8 +1,8 @@
-import { causeOf, componentIndexOf, encodeFailure } from '../engine/core/failure.ts';
+import { encodeFailure } from '../engine/core/failure.ts';
 import type { ComponentState } from '../engine/core/state.ts';
-import type { FailureCause } from '../model/result.ts';
 import { CallSite } from './call-sites.ts';
 import type { Exports } from './realm.ts';
+import { CallError, describeFailure, failures } from './stores/call-error.ts';
 import type { Journal } from './story/journal.ts';
 import type { Done, HandlerTask, Network, Origin, Reply, StoreTask, Task } from './task.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Step,
   type Trail,
 } from './trail.ts';
-import { copy, freezeClasses, UsageError } from './values.ts';
+import { copy, UsageError } from './values.ts';
 import type { WorkMeter } from './work-meter.ts';
 import type { FaultKind } from './workload.ts';
 
@@ -69,27 +69,6 @@ export interface Process {
   /** The run that was started or resumed last, and so the one whose code is executing. */
   active?: Invocation | undefined;
 }
-
-const failureTexts: Partial<Record<FailureCause, string>> = {
-  timeout: 'timed out waiting for',
-  refused: 'was rejected by the overloaded',
-  limited: 'was rate-limited by',
-  open: 'was rejected by the open',
-  down: 'could not reach',
-};
-
-/** Such as `timed out waiting for db`. */
-export const describeFailure = ({ components }: RunState, failure: number): string =>
-  `${failureTexts[causeOf(failure)] ?? 'got an error from'} ${components[componentIndexOf(failure)]?.id}`;
-
-/** A call has failed. It may have taken effect all the same. */
-export class CallError extends Error {
-  override name = 'CallError';
-}
-freezeClasses(CallError);
-
-/** The code of the failure behind each `CallError`. */
-export const failures = new WeakMap<object, number>();
 
 /** A call in progress. It may send several tasks, as to several shards. */
 export interface Call {
@@ -318,7 +297,7 @@ export class Invocation {
           if (site) site.kb += task.kb + (outcome.kb ?? 0);
           return resolve(outcome);
         }
-        step.note = describeFailure(run, outcome);
+        step.note = describeFailure(run.components, outcome);
         step.isFault = true;
         raiseRelevance(step, relevance.failed);
         const error = new CallError(`\`${step.call}\` ${step.note}`);

@@ -3,8 +3,9 @@ import { print } from '../../kit/print.ts';
 import type { ComponentState } from '../engine/core/state.ts';
 import type { OperationState } from '../engine/workload/operation-state.ts';
 import type { Deployment } from './deployment.ts';
-import { describeFailure, type RunState } from './invocation.ts';
+import type { RunState } from './invocation.ts';
 import { destinationsOf } from './routes.ts';
+import { describeFailure } from './stores/call-error.ts';
 import { objectLimit, Objects } from './stores/object-store.ts';
 import type { StoreTask, Task } from './task.ts';
 import { addStep, createStep, relevance, Trail } from './trail.ts';
@@ -121,7 +122,7 @@ export class Users {
       run.network.send({ component: this.#clients, operation: state.index }, task, (outcome) => {
         const at = (trail.answeredAt = run.now());
         if (typeof outcome === 'number') {
-          const note = `\`${name}\` ${describeFailure(run, outcome)}`;
+          const note = `\`${name}\` ${describeFailure(run.components, outcome)}`;
           addStep(at, [trail], { note, relevance: relevance.failed });
         } else {
           Object.assign(trail, { ok: true, output: copy(outcome.value) });

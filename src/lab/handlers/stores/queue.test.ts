@@ -53,6 +53,26 @@ test('waiting messages form a batch for each group, whatever operation has publi
   expect(delivered.map(({ messages }) => messages)).toEqual([['a1', 'a2'], ['b1']]);
 });
 
+test('a message is delivered again if a story skips time while its worker sleeps', async () => {
+  const finished: number[] = [];
+  const handlers: Setup['handlers'] = ({ Date, setTimeout }) => ({
+    write: (dueAt, { queue }) => queue.publish(dueAt),
+    async queue([dueAt]) {
+      await new Promise((resolve) => setTimeout(resolve, dueAt - Date.now()));
+      finished.push(dueAt);
+    },
+  });
+  const workload: TestWorkload = (world) => {
+    async function setup(): Promise<void> {
+      await world.call('write', world.now() + 60_000);
+      await world.skip(3_600_000);
+    }
+    return { arrivals: {}, stories: { Story: { setup } } };
+  };
+  await run({ parts: { queue: {} }, handlers, workload, explore: { pauseMs: 500 } });
+  expect(finished).toHaveLength(1);
+});
+
 test('an unknown option is an error that names the right one', async () => {
   const story = (world: Stored) => ({ setup: () => world.call('write', 1) });
   const { missed } = await deliveries(story, () => ({ delay: 5 }));

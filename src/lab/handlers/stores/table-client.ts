@@ -2,8 +2,9 @@
 import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
 import type { Table } from '../handler-api.ts';
-import { CallError, type Call } from '../invocation.ts';
+import type { Call } from '../invocation.ts';
 import { codeName, endOf, explainMissing, LimitError, listOf, measure, UsageError } from '../values.ts';
+import { CallError } from './call-error.ts';
 import type { Write, WriteResult } from './database.ts';
 import { checkOptions, refuseSurplus, sealClient, stopOnMistake, types, type OptionsOf } from './options.ts';
 import { matches, maxRows, parseWhere, planQuery, runPlan, sortAndLimit, type Plan } from './query.ts';

@@ -1,7 +1,8 @@
-import { CallError, type Call } from '../invocation.ts';
+import type { Call } from '../invocation.ts';
 import type { Reply } from '../task.ts';
 import { relevance } from '../trail.ts';
 import { areEqual, LimitError, UsageError } from '../values.ts';
+import { CallError } from './call-error.ts';
 import type { Write, WriteResult } from './database.ts';
 import { Session, type Read } from './session.ts';
 import type { Copy, Shard } from './shard.ts';
