@@ -7,8 +7,8 @@ export interface Status {
 
 export interface Api {
   /**
-   * A user adds a job under a unique ID. `runAt` is a time like `Date.now()`, and may have passed already. A repeat has
-   * the same input and changes nothing, even after the job has ended.
+   * A user adds a job under a unique ID, which can be any text. `runAt` is a time like `Date.now()`, and may be years
+   * ahead or long past. A repeat has the same input and changes nothing, even after the job has ended.
    */
   schedule(input: { job: string; runAt: number; maxAttempts: number }): Promise<void>;
   /**

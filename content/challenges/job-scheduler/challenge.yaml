@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 40
 concepts: [leases, fencing tokens, secondary indexes, delayed messages, at-least-once delivery]
 lessons: [designs/job-scheduler]
-version: 1
+version: 2
 
 budget: 1400
 bestCost: 658

@@ -74,7 +74,7 @@ marked-as-sent:
   rule: on-time
   from: dispatcher
   handlers:
-    - { replace: 'attempt, notBefore: { lte: Date.now() }', with: attempt }
+    - { replace: 'attempt, notBefore: { lte: Date.now() }', with: 'attempt, due: { lte: Date.now() }' }
     - { replace: '{ status }, {', with: '{ status, notBefore: due }, {' }
     - replace: if (ready.length > 0)
       with: |-
@@ -136,3 +136,28 @@ results-expire:
   from: timers
   handlers:
     - { replace: 'result }, { if: mine', with: 'result }, { ttlMs: 604_800_000, if: mine' }
+
+capped-delay:
+  belief: A queue delays a message by at most 15 minutes, and a timer that fires early does no harm.
+  scenario: every-fault
+  rule: on-time
+  from: timers
+  handlers:
+    - { replace: 'Math.max(0, at - Date.now())', with: 'Math.min(900_000, Math.max(0, at - Date.now()))' }
+
+cancelled-runs-in-the-way:
+  belief: The dispatcher can filter out cancelled runs after its query.
+  scenario: every-fault
+  rule: on-time
+  from: dispatcher
+  handlers:
+    - { replace: "query({ status: 'waiting',", with: "query({ status: { in: ['cancelled', 'waiting'] }," }
+    - { replace: 'ready.map(', with: "ready.filter(({ status }) => status === 'waiting').map(" }
+
+trusted-claim:
+  belief: Workers hear only of runs that are due, so a claim need not check the time.
+  scenario: every-fault
+  rule: on-time
+  from: dispatcher
+  handlers:
+    - { replace: 'attempt, notBefore: { lte: Date.now() }', with: attempt }

@@ -20,6 +20,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have rival claims, a cancellation during a claim, workers that return just before or after their lease expires, and jobs that become due while the scheduler is down for ten minutes. One job is scheduled a year late. After a month of downtime, in which no waiting job becomes due, old requests are repeated.
+  about: The test cases have rival, early and repeated requests, workers that return just before or after their lease expires, long jobs, twelve attempts, similar IDs and empty results. Jobs are due next year, long ago, during downtime, in their hundreds, or after a thousand others have died or been cancelled. Old requests are repeated a month later.
   explore: { pauseMs: 1000 }
   why: A job can be claimed, renewed, completed or cancelled between your read and your write. Give each write a condition, including the write that ends an expired lease.
