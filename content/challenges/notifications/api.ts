@@ -3,7 +3,7 @@ export type MarketingTopic = 'offers' | 'news';
 
 export interface Notification {
   user: number;
-  /** Chosen by the caller, and unique only for one user: all recipients of a campaign have the same key. */
+  /** Any text that the caller chooses. It is unique only for one user: all recipients of a campaign have the same key. */
   key: string;
   /** A `login` code is urgent, and nobody can opt out of it. */
   topic: 'login' | MarketingTopic;

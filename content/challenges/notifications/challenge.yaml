@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 30
 concepts: [bulkheads, queue backlogs, rate limits, idempotency keys, at-least-once delivery]
 lessons: [designs/notifications]
-version: 1
+version: 2
 
 budget: 1100
 bestCost: 393
@@ -28,11 +28,11 @@ handlers:
     - id: scale
       title: Scale it
       about: A campaign starts. Keep the login codes fast, respect the opt-outs that arrive meanwhile, and stay within the budget.
-      scenarios: [normal]
+      scenarios: [normal, newsletter]
     - id: survive
       title: Survive failures
       about: The interviewer asks what happens if the provider is down, or if a worker crashes just before or just after it sends.
-      scenarios: [provider-outage, crashes]
+      scenarios: [provider-outage, short-outages, crashes]
     - id: every-fault
       title: Survive every fault
       about: The interviewer points at each call in turn, and asks what happens if it fails, or if another request runs just before it.

@@ -78,3 +78,30 @@ provider-remembers:
   from: two-queues
   handlers:
     - { replace: if (outcome) return;, with: '' }
+
+only-offers-are-bulk:
+  belief: Every campaign consists of offers.
+  scenario: newsletter
+  rule: urgent
+  from: two-queues
+  handlers:
+    - { replace: "topic === 'login'", with: "topic !== 'offers'" }
+
+a-few-quick-retries:
+  belief: A few retries are over too soon for the consent to change.
+  scenario: short-outages
+  rule: consent
+  from: two-queues
+  handlers:
+    - replace: 'await provider.send({ user, key, text, idempotencyKey: `${user}:${key}` });'
+      with: |-
+        const attempt = () => provider.send({ user, key, text, idempotencyKey: `${user}:${key}` });
+        const retry = () => new Promise((resolve) => setTimeout(resolve, 450)).then(attempt);
+        await attempt().catch(retry).catch(retry).catch(retry);
+
+sanitised-key:
+  belief: Replacing the punctuation in a key keeps it unique.
+  scenario: every-fault
+  from: two-queues
+  handlers:
+    - { replace: '${key}', with: "${key.replace(/[^a-z0-9]/gi, '-')}" }

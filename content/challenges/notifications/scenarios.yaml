@@ -5,6 +5,12 @@ quiet-day:
   seconds: 5
   why: A notification is identified by its user and its key together, both in your tables and in the provider’s idempotency key. An opt-out applies to one topic of one user.
 
+newsletter:
+  title: A newsletter
+  about: The normal load, but the campaign’s topic is `news`.
+  seconds: 12
+  why: A campaign can have either marketing topic. Only login codes belong in the urgent queue.
+
 provider-outage:
   title: The provider is down
   about: Every call to the provider fails for 3 s. Meanwhile, a campaign to 40 users starts, and some of them opt out.
@@ -12,6 +18,16 @@ provider-outage:
   seconds: 10
   faults: [{ does: err, part: provider, atMs: 0, forMs: 3000 }]
   why: The provider was down for 3 s. If a notification is missing, check that its retries outlast the outage. If one was sent after an opt-out, check the consent again before every attempt.
+
+short-outages:
+  title: The provider is briefly down
+  about: Every call to the provider fails for 1.2 s, and later for 2 s. Users opt out while their offers are being retried.
+  load: 0.2
+  seconds: 16
+  faults:
+    - { does: err, part: provider, atMs: 0, forMs: 1200 }
+    - { does: err, part: provider, atMs: 9000, forMs: 2000 }
+  why: A few retries in a handler, or on its connection to the provider, can outlast a short outage. By then, the consent that was read before the first attempt is stale. Read it again before every attempt.
 
 crashes:
   title: Servers crash
@@ -28,6 +44,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have repeated requests, simultaneous opt-outs, an opt-out while the workers are busy, mixed batches, similar keys, equal and empty texts, and requests that come a year later.
+  about: The test cases have repeated requests, opt-outs that race with offers and with each other, mixed batches, similar keys, equal and empty texts, a user with over a thousand notifications, hundreds of suppressed offers, and requests that come a year later.
   explore: { pauseMs: 500 }
   why: Any step may run twice, late or not at all. Send first and record the result afterwards, and never take a failed read for consent. The provider forgets an idempotency key after a day, so you need a record of your own.
