@@ -1,4 +1,4 @@
-/** A version of a file. File IDs are unique only within a folder, which has at most 200 files. */
+/** A version of a file. IDs can be any text. A file's is unique only within its folder, which has at most 200 files. */
 export interface Version {
   file: string;
   version: number;

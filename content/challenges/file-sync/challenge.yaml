@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 60
 concepts: [optimistic locking, idempotency keys, change logs, content-addressed storage, garbage collection]
 lessons: [designs/file-sync]
-version: 1
+version: 2
 
 budget: 1800
 bestCost: 858
@@ -16,7 +16,7 @@ handlers:
   dataScale: 1
   invariants:
     one-winner: Of the commits on one base version, only one takes effect. It answers `committed`, also when it is repeated, and only the others answer `conflict`, even with the same chunks.
-    change-feed: A device that follows its cursor learns the current version of every file, at most 1 s late. It gets only committed versions, and none twice.
+    change-feed: A device that follows its cursor learns the current version of every file, at most 1 s late. It gets only committed versions, oldest first, and none twice.
     intact: Every chunk of a file’s current version can be located and downloaded, from the moment of its commit.
     upload-once: A chunk that a file in the folder uses is not asked for again. A device that uploads what it is asked for can locate and commit it, except during a fault or a `collect`, or from a `collect` with a fault until the next.
     collected: A chunk that no current version uses, even one that was never committed, is gone after three calls of `collect`, ten days apart. Only `collect` starts a deletion, so that operators can suspend it.

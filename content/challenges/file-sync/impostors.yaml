@@ -94,9 +94,25 @@ contents-as-commit-id:
       with: 'baseVersion, hashes }, { db, objects }) { commitId = JSON.stringify([file, baseVersion, hashes]);'
 
 one-page-of-garbage:
-  belief: A collector that deletes 100 chunks in each run will catch up.
+  belief: A collector that deletes 250 chunks in each run will catch up.
   scenario: every-fault
   rule: collected
   from: reference-counts
   handlers:
-    - { replace: '{ folder, ...unused }', with: '{ folder, ...unused }, { limit: 100 }' }
+    - { replace: '{ folder, ...unused }', with: '{ folder, ...unused }, { limit: 250 }' }
+
+first-thousand-chunks:
+  belief: The first 1,000 old chunks of a folder include its garbage.
+  scenario: every-fault
+  rule: collected
+  from: mark-and-sweep
+  handlers:
+    - { replace: '{ folder, ...idle }', with: '{ folder, ...idle }, { limit: 1_000 }' }
+
+new-key-for-each-request:
+  belief: A chunk that is asked for again has not been uploaded, so its key can be replaced.
+  scenario: every-fault
+  rule: collected
+  from: reference-counts
+  handlers:
+    - { replace: 'chunk?.key ?? ', with: '' }

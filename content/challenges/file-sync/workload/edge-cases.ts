@@ -1,0 +1,197 @@
+/** The stories without injected faults: unusual sequences, long times and the limits of the API. */
+import {
+  collidingNames,
+  dayMs,
+  inTurn,
+  longHistory,
+  lookAlikeIds,
+  skipTo,
+  type Story,
+  type World,
+} from 'lockstep/lab';
+import type { Api } from '../api.ts';
+import type { Clients } from './garbage.ts';
+import { storySettleMs, weeksMs } from './model.ts';
+
+const maxFiles = 200;
+const maxChunks = 30;
+
+export function edgeCaseStories(world: World<Api>, clients: Clients): Record<string, Story> {
+  const { home, newId, newFolder, newEdit, fail } = clients;
+  const { uploadChunk, upload, commit, save, saveFile, sync, findMissing, expectUploaded } = clients;
+  const { collect, leaveGarbage, leaveMarkedGarbage, auditCollection } = clients;
+
+  const collectHome = (): Promise<void> => collect(home);
+  const newChunks = (length: number): string[] => Array.from({ length }, () => newId('chunk'));
+
+  /** Asks for upload URLs, and returns the function that uses them. */
+  async function askFor(hashes: string[]): Promise<() => Promise<void>> {
+    const asked = await world.call('missingChunks', { folder: home.id, hashes });
+    return async () => {
+      for (const { hash, uploadUrl } of asked.output ?? []) await uploadChunk(home, hash, uploadUrl);
+    };
+  }
+
+  /** A device uses its URLs almost a minute after it got them, and never commits. */
+  function lateUpload(before: () => Promise<void>, meanwhile?: () => Promise<void>): Story {
+    return {
+      async setup() {
+        await before();
+        const askedAt = world.now();
+        const useUrls = await askFor(['draft', 'slow']);
+        await findMissing(home, 'slow');
+        await meanwhile?.();
+        await collectHome();
+        await skipTo(world, askedAt + 55_000, storySettleMs);
+        await inTurn(2, collectHome);
+        await useUrls();
+        await findMissing(home, 'slow');
+      },
+    };
+  }
+
+  return {
+    'An upload arrives after collections, and is never committed': lateUpload(leaveGarbage),
+    'A chunk that was collected once is uploaded late': lateUpload(leaveMarkedGarbage),
+    'An upload arrives after another device has saved and deleted its chunk': lateUpload(
+      leaveGarbage,
+      async () => {
+        await saveFile(home, 'notes', ['slow']);
+        await findMissing(home, 'slow');
+        await saveFile(home, 'notes', []);
+      },
+    ),
+    'Several devices are asked for one chunk, and only some upload it': {
+      async setup() {
+        await askFor(['draft']);
+        const useUrls = await askFor(['draft']);
+        await askFor(['draft']);
+        await useUrls();
+        await expectUploaded(home, 'draft');
+        await world.skip(dayMs);
+        await upload(home, ['draft']);
+        await expectUploaded(home, 'draft');
+      },
+    },
+    'Commits lack one chunk, and their devices give up': {
+      async setup() {
+        await saveFile(home, 'plan', ['logo']);
+        await askFor(['failed']);
+        const stored = newChunks(maxChunks - 1);
+        await upload(home, stored);
+        await commit(newEdit(home, 'plan', [...stored, 'failed']));
+        await commit(newEdit(home, 'notes', ['failed', ...stored]));
+        await commit(newEdit(home, 'budget', ['logo', 'logo', 'unknown']));
+      },
+    },
+    'Devices commit without asking for missing chunks': {
+      async setup() {
+        await leaveGarbage();
+        await inTurn(3, () => world.skip(weeksMs).then(collectHome));
+        const copy = newEdit(home, 'copy', ['logo']);
+        if ((await commit(copy)) === 'missing-chunks')
+          fail('upload-once', 'A commit answered `missing-chunks`, although `plan` uses its only chunk.', [
+            copy.latest,
+          ]);
+        await commit(newEdit(home, 'plan', ['old']));
+        await commit(newEdit(home, 'notes', ['draft']));
+        await commit(newEdit(newFolder(), 'plan', ['logo']));
+        for (const file of ['copy', 'plan']) await saveFile(home, file, []);
+      },
+    },
+    'Versions repeat a chunk more or less often than before': {
+      async setup() {
+        const countsByVersion = [
+          [2, 0],
+          [2, 1],
+          [1, 2, 0],
+          [1, 2, 1],
+          [1, 1, 0],
+          [1, 0, 1],
+          [maxChunks, 1, 0],
+        ];
+        for (const isShared of [false, true]) {
+          for (const counts of countsByVersion) {
+            const file = newId('file');
+            const hash = newId('chunk');
+            if (isShared) await saveFile(home, newId('copy'), [hash]);
+            for (const length of counts) {
+              const hashes = Array.from({ length }, () => hash);
+              await saveFile(home, file, hashes);
+            }
+          }
+        }
+      },
+    },
+    'A device is offline for a year, while files are edited and deleted': {
+      async setup() {
+        const staleCreation = newEdit(home, 'notes', ['logo']);
+        for (const file of ['plan', 'notes', 'budget']) await saveFile(home, file, ['logo', newId('chunk')]);
+        await world.skip(dayMs);
+        await sync(home);
+        const staleEdit = newEdit(home, 'plan', ['logo', 'mine']);
+        for (const file of ['plan', 'notes', 'plan', 'budget']) {
+          await saveFile(home, file, file === 'plan' ? ['logo'] : []);
+          await world.skip(100 * dayMs);
+          await collectHome();
+        }
+        await sync(home);
+        await save(staleCreation);
+        await save(staleEdit);
+        await saveFile(home, 'notes', ['logo']);
+      },
+    },
+    'A folder is edited before every collection': {
+      async setup() {
+        await leaveGarbage();
+        await auditCollection(() => saveFile(home, 'plan', ['logo']));
+      },
+    },
+    'Two folders share a chunk, and a commit is repeated weeks later': {
+      async setup() {
+        const first = newEdit(home, 'plan', ['logo', 'old']);
+        const twin = newEdit(home, 'plan', first.input.hashes);
+        await save(first);
+        await commit(twin);
+        await saveFile(newFolder(), 'plan', ['logo']);
+        await saveFile(home, 'plan', []);
+        await world.skip(weeksMs);
+        await collectHome();
+        await commit(first);
+      },
+    },
+    'IDs look alike, or contain separators': {
+      async setup() {
+        for (const file of lookAlikeIds.flat()) await saveFile(home, file, newChunks(1));
+        for (const [folder, file] of collidingNames().flat())
+          await saveFile(newFolder(folder), file, newChunks(1));
+      },
+    },
+    'A full folder has garbage among over a thousand chunks in use': {
+      async setup() {
+        // The garbage comes first and last, both by hash and by age.
+        await upload(home, ['a-draft']);
+        await inTurn(maxFiles - 1, () => saveFile(home, newId('file'), newChunks(6)));
+        await saveFile(home, 'restored', ['z-old']);
+        await saveFile(home, 'restored', []);
+        await upload(home, ['z-draft']);
+      },
+    },
+    'A large file leaves almost a thousand unused chunks': {
+      async setup() {
+        await inTurn(32, () => saveFile(home, 'video', newChunks(maxChunks)));
+        await world.skip(weeksMs);
+        await saveFile(home, 'copy', home.current.get('video')?.input.hashes ?? []);
+      },
+    },
+    'A file has over a thousand versions': {
+      async setup() {
+        await saveFile(home, 'plan', ['logo']);
+        await sync(home);
+        await saveFile(home, 'budget', ['early']);
+        await inTurn(longHistory, () => commit(newEdit(home, 'plan', ['logo'])));
+        await saveFile(home, 'notes', ['late']);
+      },
+    },
+  };
+}
