@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 50
 concepts: [data modelling, pre-signed URLs, task queues, idempotence, object storage, CDN]
 lessons: [designs/video]
-version: 2
+version: 3
 
 budget: 2600
 bestCost: 1133

@@ -140,3 +140,20 @@ filter-after-limit:
   handlers:
     - replace: "await db.videos.query({ channel, state: 'ready' }, newest)"
       with: "(await db.videos.query({ channel }, { ...newest, limit: 100 })).filter(({ state }) => state === 'ready').slice(0, 10)"
+
+channel-before-the-first-dot:
+  belief: The name of a channel never contains the separator of an ID.
+  scenario: every-fault
+  rule: never-lost
+  from: one-table
+  handlers:
+    - { replace: lastIndexOf, with: indexOf }
+
+abandoned-after-an-hour:
+  belief: An upload that has not finished within an hour has been abandoned.
+  scenario: every-fault
+  rule: never-lost
+  from: one-table
+  handlers:
+    - { replace: 'createdAt: Date.now() }', with: 'createdAt: Date.now() }, { ttlMs: 3_600_000 }' }
+    - { replace: "{ state: 'ready' }", with: "{ state: 'ready' }, { ttlMs: Infinity }" }
