@@ -1,0 +1,123 @@
+raw-key:
+  belief: Users type a query in the same way.
+  scenario: repeats
+  rule: reused
+  from: sharded-cache
+  handlers:
+    - replace: '${normalise(query)}'
+      with: '${query}'
+
+key-without-page:
+  belief: The query identifies an answer.
+  scenario: repeats
+  rule: same-answer
+  from: sharded-cache
+  handlers:
+    - replace: '${page}:'
+      with: ''
+
+partial-for-an-hour:
+  belief: Every answer of the index is worth keeping.
+  scenario: changes
+  rule: fresh
+  from: sharded-cache
+  handlers:
+    - replace: 'answer.complete ? completeMs : partialMs'
+      with: 'completeMs'
+
+eviction-only:
+  belief: LRU eviction removes old answers.
+  scenario: changes
+  rule: fresh
+  from: sharded-cache
+  handlers:
+    - replace: ', { ttlMs })'
+      with: ')'
+
+wait-for-the-ttl:
+  belief: The index has dropped the page, so it soon disappears.
+  scenario: changes
+  rule: removed
+  from: sharded-cache
+  handlers:
+    - replace: '!removed.has(url)'
+      with: 'true'
+
+removals-for-each-search:
+  belief: A small database can check the URLs of every search.
+  scenario: normal
+  from: sharded-cache
+  handlers:
+    - replace: 'query({})'
+      with: 'query({ url: { in: urls } })'
+    - replace: 'loadRemovals({ db }: ApiContext)'
+      with: 'loadRemovals({ db }: ApiContext, urls: string[])'
+    - replace: 'await removedUrls(context)'
+      with: 'await loadRemovals(context, results.map(({ url }) => url))'
+
+no-coalescing:
+  belief: Only the first search for a query misses.
+  scenario: breaking-news
+  from: sharded-cache
+  handlers:
+    - replace: 'lookups.set(key, lookup);'
+      with: ''
+
+one-node:
+  belief: The answers fit on one node, so one is enough.
+  scenario: node-lost
+  from: sharded-cache
+  parts:
+    cache: { nodes: 1 }
+
+default-timeout:
+  belief: A cache that is down fails at once.
+  scenario: node-lost
+  from: sharded-cache
+  parts:
+    api: { calls: [{ to: cache }, { to: db }, { to: index }] }
+
+sorted-words:
+  belief: The order of the words does not matter.
+  scenario: every-fault
+  rule: same-answer
+  from: sharded-cache
+  handlers:
+    - replace: ".replace(/ +/g, ' ')"
+      with: ".split(/ +/).sort().join(' ')"
+
+empty-is-a-miss:
+  belief: An answer without results is not worth keeping.
+  scenario: every-fault
+  rule: reused
+  from: sharded-cache
+  handlers:
+    - replace: 'if (cached)'
+      with: 'if (cached?.results.length)'
+
+failed-lookup-stays:
+  belief: Every lookup succeeds in the end.
+  scenario: every-fault
+  rule: available
+  from: sharded-cache
+  handlers:
+    - replace: '.finally(() => lookups.delete(key))'
+      with: '.then((answer) => { lookups.delete(key); return answer; })'
+
+removals-are-optional:
+  belief: If the removals cannot be read, there are probably none.
+  scenario: every-fault
+  rule: removed
+  from: sharded-cache
+  handlers:
+    - replace: 'query({})'
+      with: 'query({}).catch(() => [])'
+
+short-tombstone:
+  belief: A removal matters only for a few minutes.
+  scenario: every-fault
+  rule: removed
+  from: durable-answers
+  handlers:
+    - replace: '65 * minuteMs'
+      with: '10 * minuteMs'

@@ -1,0 +1,216 @@
+/** The stories of the search. They read during `play`, because the audit would find each instance's memory empty. */
+import {
+  hourMs,
+  inTurn,
+  longHistory,
+  lookAlikeIds,
+  minuteMs,
+  skipTo,
+  trickle,
+  type Story,
+  type World,
+} from 'lockstep/lab';
+import type { Api } from '../api.ts';
+import { delayMs, pageSize, reuseMs, urlAt, type SearchIndex } from './search-index.ts';
+import type { Users } from './users.ts';
+
+const longWord = 'x'.repeat(98);
+const similarQueries = [
+  ['paris to rome', 'rome to paris', 'paris rome'],
+  ['c', 'c++', 'c#', '"c"'],
+  ['a b', 'ab', 'a-b', 'a_b', 'a:b', 'a+b', 'a a b'],
+  ['café', 'cafe', 'cafes', '世界', '日本'],
+  ['constructor', '__proto__', 'null', '0'],
+  [`${longWord} 1 ${longWord}`, `${longWord} 2 ${longWord}`, `${longWord} 2 ${longWord}y`],
+  lookAlikeIds.flat(),
+].flat();
+
+/** Some are equal if the query and the page are joined carelessly. */
+const similarPages = [
+  ['1', 11],
+  ['11', 1],
+  ['1', 1],
+  ['1', 2],
+  ['1:2', 1],
+  ['1 2', 1],
+  ['1', 100],
+] as const;
+
+export function createStories(
+  world: World<Api>,
+  index: SearchIndex,
+  users: Users,
+  settleMs: number,
+): Record<string, Story> {
+  const advanceTo = (time: number): Promise<void> => skipTo(world, time, settleMs);
+  const search = (): Promise<void> => users.search('bikes');
+  const searchOther = (): Promise<void> => users.search('bikes for sale');
+  const removeFirst = (): Promise<void> => users.remove(urlAt('bikes', 1));
+  const removeLast = (): Promise<void> => users.remove(urlAt('bikes', pageSize));
+  const keepSearching = (forMs: number): Promise<void> => trickle(world, { everyMs: 250, forMs }, search);
+  const overdueMs = delayMs + world.graceMs + 1_000;
+
+  /** The second search reaches another instance, if there is one. */
+  async function searchWhenDue(): Promise<void> {
+    await users.waitUntilDue();
+    await inTurn(2, search);
+  }
+
+  /** Stores answers, and reads them back after a restart. */
+  async function twice(searchAll: () => Promise<unknown>): Promise<void> {
+    await searchAll();
+    await world.skip(0);
+    await searchAll();
+  }
+
+  return {
+    'Two users send the same new query': {
+      async play() {
+        await world.race(search, search);
+        await searchWhenDue();
+      },
+    },
+    'A page is removed during a miss': {
+      async play() {
+        await world.race(search, removeFirst);
+        await searchWhenDue();
+      },
+    },
+    'Two pages of a stored answer are removed': {
+      setup: search,
+      anyOrder: false,
+      async play() {
+        await inTurn(2, search);
+        await world.race(removeFirst, removeLast);
+        await searchWhenDue();
+      },
+    },
+    'Two new queries find a page, which is then removed': {
+      anyOrder: false,
+      async play() {
+        await world.race(search, searchOther);
+        await removeLast();
+        await users.waitUntilDue();
+        await search();
+        await searchOther();
+      },
+    },
+    'An answer has expired': {
+      async setup() {
+        await search();
+        await world.skip(hourMs);
+      },
+      play: () => world.race(search),
+    },
+    'Users keep searching after each of two removals': {
+      async play() {
+        await search();
+        for (const remove of [removeLast, removeFirst]) {
+          await remove();
+          await keepSearching(overdueMs);
+        }
+      },
+    },
+    'Users keep searching while a shard restarts': {
+      async play() {
+        index.shardReturnsAt = world.now() + 600;
+        await users.search('nonsense');
+        await keepSearching(600 + overdueMs);
+        await users.search('nonsense');
+      },
+    },
+    'A shard is down when an answer is replaced': {
+      async setup() {
+        await search();
+        await world.skip(hourMs);
+        await searchOther();
+        await removeLast();
+      },
+      async play() {
+        index.shardReturnsAt = Infinity;
+        await trickle(world, { everyMs: 500, forMs: overdueMs }, () =>
+          Promise.all([search(), searchOther()]),
+        );
+      },
+    },
+    'A query stays popular for over an hour': {
+      async setup() {
+        const start = world.now();
+        for (const ageMs of [0, minuteMs, reuseMs - 5_000, 45 * minuteMs]) {
+          await advanceTo(start + ageMs);
+          await search();
+        }
+        // The story's settling time ends just before the hour.
+        await advanceTo(start + hourMs - settleMs - world.graceMs - 500);
+      },
+      play: () => keepSearching(overdueMs),
+    },
+    'An expired answer is replaced, and used again': {
+      setup: () =>
+        inTurn(3, async () => {
+          await twice(() => Promise.all([search(), users.search('nonsense')]));
+          await world.skip(hourMs);
+        }),
+    },
+    'Answers with a removed page are next read up to an hour later': {
+      async setup() {
+        // A list of removals must not expire with its first entry.
+        await users.remove(urlAt('boats', 1));
+        await world.skip(50 * minuteMs);
+        const start = world.now();
+        const ages = [5, 15, 29.9, 39, 44, 49, 54, 59.9];
+        for (const minutes of ages) await users.search(`bikes ${minutes}`);
+        await removeFirst();
+        for (const minutes of ages) {
+          await advanceTo(start + minutes * minuteMs);
+          await users.search(`bikes ${minutes}`);
+        }
+      },
+    },
+    'Queries and pages look alike': {
+      async setup() {
+        await twice(async () => {
+          for (const query of similarQueries) await users.search(query);
+          for (const [query, page] of similarPages) await users.search(query, page);
+        });
+        await users.search('  PARIS   to  Rome ');
+        await users.search('CAFÉ');
+      },
+      play: () => Promise.all([1, 2, 100].map((page) => users.search('bikes', page))),
+    },
+    'Similar URLs and a whole page of results are removed': {
+      async setup() {
+        const searchPages = (): Promise<unknown> =>
+          Promise.all([1, 2, 100].map((page) => users.search('bikes', page)));
+        await searchPages();
+        await users.search('boats');
+        await inTurn(2, removeFirst);
+        await users.remove(urlAt('bikes', 2).replace('bikes', 'Bikes'));
+        await users.remove(`${urlAt('bikes', 3)}?print`);
+        await users.remove(urlAt('bikes', 100 * pageSize));
+        await inTurn(pageSize, (at) => users.remove(urlAt('bikes', pageSize + at + 1)));
+        await world.skip(0);
+        await searchPages();
+        await users.search('boats');
+      },
+    },
+    'Over a thousand pages are removed': {
+      async setup() {
+        const queries = Array.from({ length: longHistory / pageSize }, (_, at) => `spam${at}`);
+        for (const query of queries) await users.search(query);
+        for (const query of queries) await inTurn(pageSize, (at) => users.remove(urlAt(query, at + 1)));
+        await world.skip(0);
+        for (const query of queries) await users.search(query);
+      },
+    },
+    'A removed page is in over a thousand answers': {
+      async setup() {
+        const query = (at: number): string => `bikes ${1_000 + at}`;
+        await inTurn(longHistory, (at) => users.search(query(at)));
+        await removeFirst();
+        await world.skip(0);
+        await inTurn(longHistory / 20, (at) => users.search(query(20 * at)));
+      },
+    },
+  };
+}
