@@ -7,7 +7,7 @@ lessons: [designs/search-engine]
 version: 1
 
 budget: 900
-bestCost: 303
+bestCost: 273
 # The cache nodes are small, and the index is the company’s own.
 prices: { cache: 30, externalPerMillion: 0, egressPerGb: 0, balancerPerGb: 0 }
 seconds: 4

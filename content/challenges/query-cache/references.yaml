@@ -22,3 +22,11 @@ durable-answers:
         answers:
           { columns: { query: string, page: number, answer: json }, partitionKey: [query], sortKey: [page] }
         removals: { columns: { url: string }, partitionKey: [url] }
+
+three-nodes:
+  title: The sharded cache on three nodes
+  about: Without one of three nodes, the index gets about 93 queries per second. That is within its quota, but leaves almost no headroom.
+  from: sharded-cache
+  tight: true
+  parts:
+    cache: { nodes: 3 }
