@@ -78,6 +78,12 @@ export class Deployment {
     }
   }
 
+  /** Whether every worker of a queue is running its scheduled job. */
+  isBusyWithJobs(queue: ComponentState): boolean {
+    const jobs = this.#processes.invocations.filter(({ role, task }) => role === 'job' && task.to === queue);
+    return queue.config.kind === 'queue' && jobs.length >= queue.config.workers;
+  }
+
   /** Runs the handler of a task. A fault has chosen it if `willCrash` is set: it then crashes after one of its calls. */
   invoke(origin: Origin, task: HandlerTask, done: Done, willCrash = false): void {
     const run = this.#run;

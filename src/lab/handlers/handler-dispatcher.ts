@@ -39,6 +39,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
   readonly #senders = new Map<Request, { done: Done; origin: Origin }>();
   readonly #ticks = new Map<Task, Request>();
   readonly #hops = new Map<number, CallState | undefined>();
+  readonly #groupKeys = new Map<string, number>();
   /** What the CDNs have, by component and key. */
   readonly #edge = new Map<string, { reply: Reply; expiresAt: number }>();
 
@@ -85,7 +86,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     request.key = request.tenant = 0;
     if (component.isClient) this.#recorder?.recordSent(request);
     request.op = task.isWrite ? write : read;
-    request.key = (task.kind === 'store' ? task.row?.lock : task.group) ?? 0;
+    request.key = task.kind === 'store' ? (task.row?.lock ?? 0) : this.#keyOf(task);
     if (task.kind === 'store' && task.isStrong) request.flags = strongRead;
     const served = requests.all[origin.request ?? -1];
     if (served?.trace) request.trace = new Trace(events.now);
@@ -119,7 +120,15 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     const { events, requests, operations } = this.#sim;
     const message = requests.allocate(task.to, operations[0] as OperationState, events.now);
     const serviceMs = task.to.serviceMs[write];
-    return Object.assign(message, { body: task, op: write, key: task.group ?? 0, serviceMs, batched: 1 });
+    return Object.assign(message, { body: task, op: write, key: this.#keyOf(task), serviceMs, batched: 1 });
+  }
+
+  /** The engine forms batches by a numeric key. A hash would mix the groups that collide. */
+  #keyOf({ group }: HandlerTask): number {
+    if (group === undefined) return 0;
+    const key = this.#groupKeys.get(group) ?? this.#groupKeys.size + 1;
+    this.#groupKeys.set(group, key);
+    return key;
   }
 
   /** Passes a task on towards its destination, or returns its reply. */

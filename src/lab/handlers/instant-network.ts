@@ -15,6 +15,8 @@ export class InstantNetwork implements Network {
   readonly #requests = new CallbackQueue();
   /** The earliest last. */
   #timers: { at: number; run: () => void }[] = [];
+  /** The queues in which a tick waits for a worker. */
+  readonly #waitingTicks = new Set<HandlerTask['to']>();
   #turn = 0;
 
   send(_origin: Origin, task: Task, done: Done): void {
@@ -39,6 +41,17 @@ export class InstantNetwork implements Network {
 
   deliver(task: HandlerTask): void {
     this.#messages.push(() => this.#invoke(task, () => undefined));
+  }
+
+  /** As during the run, a job that sleeps keeps its worker, and at most one tick waits for it. */
+  enqueueTick(task: HandlerTask): void {
+    const startWaitingTick = (): void => {
+      if (this.#waitingTicks.delete(task.to)) this.enqueueTick(task);
+    };
+    this.#messages.push(() => {
+      if (this.deployment?.isBusyWithJobs(task.to)) this.#waitingTicks.add(task.to);
+      else this.#invoke(task, startWaitingTick);
+    });
   }
 
   #invoke(task: HandlerTask, done: Done): void {
@@ -66,6 +79,7 @@ export class InstantNetwork implements Network {
 
   clearTimers(): void {
     this.#timers = [];
+    this.#waitingTicks.clear();
   }
 }
 

@@ -1,17 +1,22 @@
 /** The ticks of scheduled jobs. */
 import type { ComponentState } from '../engine/core/state.ts';
 import type { HandlerDispatcher } from './handler-dispatcher.ts';
-import type { HandlerTask, Network } from './task.ts';
+import type { InstantNetwork } from './instant-network.ts';
+import type { HandlerTask } from './task.ts';
 import { codeName } from './values.ts';
 
 /** The time from one tick of a schedule to the next. */
 export type TickDelay = (everyMs: number) => number;
 
 /** Runs each job now, and then on its schedule for `durationMs`. */
-export function tickFor(components: readonly ComponentState[], network: Network, durationMs: number): void {
+export function tickFor(
+  components: readonly ComponentState[],
+  network: InstantNetwork,
+  durationMs: number,
+): void {
   for (const [task, everyMs] of schedulesOf(components)) {
     for (let ms = 0; ms === 0 || ms < durationMs; ms += everyMs)
-      network.setTimer(ms, () => network.deliver(task));
+      network.setTimer(ms, () => network.enqueueTick(task));
   }
 }
 

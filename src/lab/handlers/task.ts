@@ -55,7 +55,7 @@ export interface HandlerTask extends Addressed {
   /** The requests or jobs that led to it. A tick of a schedule has none. */
   causes: readonly Trail[];
   /** Messages of one group can be delivered together. */
-  group?: number;
+  group?: string;
   /** Set if a queue has delivered it before. */
   isRepeated?: boolean;
   /** Set if a queue will not deliver it again after a failure. */

@@ -141,7 +141,7 @@ export const messageTask = (
   handler: codeName(to.id),
   input: [value],
   causes,
-  group: hashText(group),
+  group,
 });
 
 export class ObjectClient implements ObjectStore {

@@ -53,6 +53,35 @@ test('waiting messages form a batch for each group, whatever operation has publi
   expect(delivered.map(({ messages }) => messages)).toEqual([['a1', 'a2'], ['b1']]);
 });
 
+test('groups whose hashes collide form separate batches', async () => {
+  const sendAll = (world: Stored) =>
+    world.call('write', 'costarring').then(() => world.call('write', 'liquid'));
+  const { delivered } = await deliveries(
+    (world) => ({ play: () => world.withBusyWorkers(100, () => sendAll(world)) }),
+    (group) => ({ group }),
+  );
+  expect(delivered.map(({ messages }) => messages)).toEqual([['costarring'], ['liquid']]);
+});
+
+test('a job with one worker does not overlap with itself while the initial data settles', async () => {
+  const starts: number[] = [];
+  const handlers: Setup['handlers'] = ({ Date, setTimeout }) => ({
+    async queue() {
+      starts.push(Date.now());
+      await new Promise((resolve) => setTimeout(resolve, 250));
+    },
+  });
+  const workload: TestWorkload = () => ({ arrivals: {}, stories: { Story: {} } });
+  await run({
+    parts: { queue: { workers: 1, everyMs: 100 } },
+    handlers,
+    workload,
+    explore: { pauseMs: 500 },
+  });
+  const [first = 0] = starts;
+  expect(starts.slice(0, 4).map((at) => at - first)).toEqual([0, 250, 500, 750]);
+});
+
 test('a message is delivered again if a story skips time while its worker sleeps', async () => {
   const finished: number[] = [];
   const handlers: Setup['handlers'] = ({ Date, setTimeout }) => ({
