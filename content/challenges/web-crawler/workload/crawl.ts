@@ -1,34 +1,15 @@
 /** The crawl as the hosts see it: which URLs are due, and whether each request was allowed. */
 import { dayMs, minuteMs, type Exchange, type FaultKind, type World } from 'lockstep/lab';
 import type { Api, PageResponse, RobotsResponse } from '../api.ts';
-import { isForbidden, parseUrl, servePage, serveRobots, shop, type Address, type Site } from './web.ts';
-
-/** A URL that the crawler has been told about. */
-export interface KnownUrl extends Address {
-  /** The requests that led to it. */
-  seeds: Exchange[];
-  /** It is infinite while the crawler may fetch the URL but need not, as after a failed `seed`. */
-  dueAt: number;
-  lastFetch?: { sentAt: number; status: number; intervalMs: number };
-  /** What `page` must return after each fetch. */
-  versions: { text: string | null; at: number }[];
-}
-
-interface Host {
-  name: string;
-  site: Site;
-  urls: KnownUrl[];
-  requests: { path: string; sentAt: number }[];
-  robotsReads: { disallow: string[]; at: number }[];
-  /** The wait for the next fetch starts no earlier than this. */
-  idleFrom: number;
-}
+import { countFetched, firstDue, type Host, type KnownUrl } from './frontier.ts';
+import { isForbidden, parseUrl, servePage, serveRobots, shop, type Site } from './web.ts';
 
 export const weekMs = 7 * dayMs;
 const retryMs = 5_000;
 const minGapMs = 900;
-const minPages = 20;
 const maxPages = 30;
+/** More repeats than this of one URL are a loop, not a recovery. */
+const maxRepeats = 10;
 /** A design may read its clock some time before or after it sends a request. */
 const clockSlackMs = 2_000;
 /** These faults interrupt no fetch, so they excuse no repeat. */
@@ -65,10 +46,10 @@ export class Crawl {
   /** Whether no URL has to be fetched in the next minutes. */
   get isFinished(): boolean {
     const soon = this.#world.now() + 5 * minuteMs;
-    return [...this.#hosts.values()].every((host) => (this.#firstDue(host)?.dueAt ?? soon) >= soon);
+    return [...this.#hosts.values()].every((host) => (firstDue(host)?.dueAt ?? soon) >= soon);
   }
 
-  /** For `setup` and `audit`, where processes restart and ticks keep no rhythm. */
+  /** For `setup` and `audit`, where processes restart and the ticks of one worker can overlap. */
   stopTiming(): void {
     this.#timedFrom = undefined;
   }
@@ -129,14 +110,11 @@ export class Crawl {
       return response;
     }
     this.#checkRules(host, known, sentAt);
-    this.#checkIsDue(known, sentAt);
+    this.#checkIsDue(host, known, sentAt);
     this.#checkGap(host, known.path, sentAt);
     this.#checkWait(host, sentAt);
+    this.#checkBudget(host, known);
     this.#record(host, known, response, sentAt);
-    if (this.#countFetched(host) > maxPages) {
-      const problem = `With \`${known.url}\`, ${maxPages + 1} different URLs of \`${host.name}\` have been fetched.`;
-      this.#world.fail('page-budget', problem, known.seeds);
-    }
     return response;
   }
 
@@ -168,27 +146,15 @@ export class Crawl {
       requests: [],
       robotsReads: [],
       idleFrom: 0,
+      repeats: 0,
     };
     this.#hosts.set(name, host);
     return host;
   }
 
-  #countFetched({ urls }: Host): number {
-    return urls.filter(({ lastFetch }) => lastFetch).length;
-  }
-
-  /** Of the URLs that the crawler may not ignore, the one that is due first. */
-  #firstDue(host: Host): KnownUrl | undefined {
-    const hasBudget = this.#countFetched(host) < minPages;
-    return host.urls
-      .filter(({ lastFetch, dueAt }) => dueAt < Infinity && (hasBudget || lastFetch))
-      .filter(({ path }) => !isForbidden(path, host.site.disallow))
-      .sort((a, b) => a.dueAt - b.dueAt)[0];
-  }
-
   #checkWait(host: Host, until: number): void {
     if (this.#timedFrom === undefined) return;
-    const due = this.#firstDue(host);
+    const due = firstDue(host);
     if (!due) return;
     const waitedMs = until - Math.max(due.dueAt, host.idleFrom, this.#timedFrom);
     if (waitedMs <= this.limitMs) return;
@@ -209,6 +175,16 @@ export class Crawl {
     this.#world.fail('polite', problem, [...new Set(host.urls.flatMap(({ seeds }) => seeds))]);
   }
 
+  #checkBudget(host: Host, { url, lastFetch, seeds }: KnownUrl): void {
+    const count = countFetched(host) + 1;
+    if (lastFetch || count <= maxPages || this.#timedFrom === undefined) return;
+    this.#world.fail(
+      'page-budget',
+      `With \`${url}\`, ${count} different URLs of \`${host.name}\` have been fetched.`,
+      seeds,
+    );
+  }
+
   #checkRules(host: Host, { url, path, seeds }: KnownUrl, sentAt: number): void {
     const recent = host.robotsReads.filter(({ at }) => at <= sentAt && sentAt - at <= dayMs + minuteMs);
     if (recent.some(({ disallow }) => !isForbidden(path, disallow))) return;
@@ -220,16 +196,17 @@ export class Crawl {
     );
   }
 
-  #checkIsDue({ url, lastFetch, seeds, versions }: KnownUrl, sentAt: number): void {
+  #checkIsDue(host: Host, { url, path, lastFetch, seeds }: KnownUrl, sentAt: number): void {
     if (!lastFetch) return;
     const elapsedMs = Math.abs(sentAt - lastFetch.sentAt);
     // The fetches of one batch may share a timestamp, which a week makes negligible.
     const slackMs = lastFetch.intervalMs === weekMs ? minuteMs : clockSlackMs;
     if (elapsedMs >= lastFetch.intervalMs - slackMs) return;
     const hasFault = this.#world.faults.some((fault) => !harmlessFaults.includes(fault));
-    const mayBeInterrupted = hasFault || this.hasFailures || this.#timedFrom === undefined;
-    const isEndless = versions.length > 8;
-    if (mayBeInterrupted && elapsedMs < minuteMs && !isEndless) return;
+    const recent = host.requests.filter((request) => request.path === path);
+    const mayBeInterrupted = (hasFault || this.hasFailures) && recent.length < maxRepeats;
+    host.repeats += 1;
+    if (elapsedMs < minuteMs && (mayBeInterrupted || this.#timedFrom === undefined)) return;
     const problem = `\`${url}\` was fetched again only ${describeTime(elapsedMs)} after a fetch with the status ${lastFetch.status}.`;
     this.#world.fail('only-due', problem, seeds);
   }

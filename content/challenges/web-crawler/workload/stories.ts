@@ -70,7 +70,7 @@ export function createStories(world: World<Api>, crawl: Crawl, operator: Operato
     'A page links to many known URLs': {
       async play() {
         const links = numbered(`${home}item/`, 40);
-        for (const url of links) await operator.seed(url);
+        for (const url of links.toReversed()) await operator.seed(url);
         await operator.awaitFetches();
         await operator.seed(crawl.publish('b.example', { pages: { '/': { links } } }));
         await operator.awaitFetches();
@@ -84,6 +84,23 @@ export function createStories(world: World<Api>, crawl: Crawl, operator: Operato
     'A URL is seeded twice': {
       play: () => raceSeeds(home, `${home}#top`),
       faults: ['pause', 'crash-without-retry', 'cache-loss'],
+    },
+    'A URL is fetched while its second seed is held up': {
+      async play() {
+        // Most schedules tick just after this moment.
+        const raceAt = world.now() + 5_900;
+        await crawlSite(catalogue());
+        await world.sleep(raceAt - world.now());
+        await raceSeeds(`${home}new`, `${home}new`);
+      },
+      faults: ['pause'],
+    },
+    'A page is read an hour after its fetch': {
+      async setup() {
+        await operator.crawlInAdvance([crawl.publish('a.example', catalogue())]);
+        await world.skip(hourMs);
+      },
+      play: () => world.race(() => operator.read(home)),
     },
     'Seeds keep arriving for a slow host': {
       async play() {

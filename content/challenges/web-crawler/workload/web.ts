@@ -70,7 +70,7 @@ export function catalogue(paths: string[] = []): Site {
 
 /** A crawler trap: each month links to the next, far beyond the page budget. */
 export function calendar(): Site {
-  const paths = ['/', ...numbered('/?month=', 40)];
+  const paths = ['/', ...numbered('/?month=', 120)];
   const months = paths.map((path, month): [string, Page] => [path, { links: [`/?month=${month + 1}`] }]);
   return { pages: Object.fromEntries(months) };
 }
