@@ -18,7 +18,7 @@ prices:
     balancerPerGb: 0,
     egressPerGb: 0,
   }
-seconds: 12
+seconds: 17
 objective: { p99Ms: 1000, errors: 0.01, queuedMs: 60000 }
 
 handlers:
@@ -42,7 +42,7 @@ handlers:
       scenarios: [links]
     - id: scale
       title: Scale it
-      about: Dozens of hosts are due at once, among hundreds that are not. Each page has about 50 links, and nearly all of them are known. Stay within the budget.
+      about: Dozens of hosts are due at once, among many more that are not. Each page has about 50 links, and nearly all of them are known. Stay within the budget.
       scenarios: [normal]
     - id: survive
       title: Survive failures

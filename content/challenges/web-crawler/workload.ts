@@ -2,6 +2,7 @@ import type { Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
 import { Crawl } from './workload/crawl.ts';
 import { Operator } from './workload/operator.ts';
+import { createRecrawlStories } from './workload/recrawl-stories.ts';
 import { createStories } from './workload/stories.ts';
 import { calendar, catalogue, numbered, shop, type Site } from './workload/web.ts';
 
@@ -9,7 +10,7 @@ import { calendar, catalogue, numbered, shop, type Site } from './workload/web.t
 const portals = ['news.example', 'social.example', 'wiki.example'];
 const portalPaths = numbered('/topic/', 16);
 const portalLinks = portals.flatMap((host) => portalPaths.map((path) => `https://${host}${path}`));
-const finishedHosts = 200;
+const finishedHosts = 100;
 const auditedPages = 200;
 /** A slow page takes this many times as long as the others. */
 const slowFactor = 15;
@@ -50,7 +51,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   return {
-    stories: createStories(world, crawl, operator),
+    stories: { ...createStories(world, crawl, operator), ...createRecrawlStories(world, crawl, operator) },
     anyOrder: true,
     async setup() {
       if (scenario !== 'normal') return;

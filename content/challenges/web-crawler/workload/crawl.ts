@@ -49,7 +49,7 @@ export class Crawl {
     return [...this.#hosts.values()].every((host) => (firstDue(host)?.dueAt ?? soon) >= soon);
   }
 
-  /** For `setup` and `audit`, where processes restart and the ticks of one worker can overlap. */
+  /** For `setup` and `audit`, where processes restart and a queue has no limit on its workers. */
   stopTiming(): void {
     this.#timedFrom = undefined;
   }

@@ -26,6 +26,10 @@ export interface Address {
   path: string;
 }
 
+/** The home pages of the hosts in the stories. */
+export const home = 'https://a.example/';
+export const otherHome = 'https://b.example/';
+
 export function parseUrl(link: string): Address {
   const [, name = '', pathname = '', query = ''] = /^https:\/\/([^/?#]+)([^?#]*)\??([^#]*)/.exec(link) ?? [];
   const host = name.toLowerCase();

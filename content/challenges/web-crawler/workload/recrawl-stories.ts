@@ -1,0 +1,93 @@
+/** The stories in which the crawler returns to a site, a day or weeks later. */
+import { hourMs, minuteMs, type Story, type World } from 'lockstep/lab';
+import type { Api } from '../api.ts';
+import { weekMs, type Crawl } from './crawl.ts';
+import type { Operator } from './operator.ts';
+import { calendar, catalogue, home, otherHome, type Site } from './web.ts';
+
+export function createRecrawlStories(
+  world: World<Api>,
+  crawl: Crawl,
+  operator: Operator,
+): Record<string, Story> {
+  /** Crawls a site, and skips to shortly before its recrawl. An early recrawl shows at the stop on the way. */
+  async function crawlLastWeek(site: Site): Promise<void> {
+    const dueAt = world.now() + weekMs;
+    await operator.crawlInAdvance([crawl.publish('a.example', site)]);
+    await world.skip(weekMs - hourMs);
+    await operator.seed(home);
+    await operator.read(home);
+    await world.skip(dueAt - world.now() - 20_000);
+  }
+
+  async function recrawl(site: Site): Promise<void> {
+    crawl.startTiming();
+    crawl.publish('a.example', site);
+    await operator.awaitPages();
+  }
+
+  return {
+    'Rules change overnight': {
+      async setup() {
+        const otherSite = { ...catalogue(), disallow: ['/new'] };
+        const homes = [crawl.publish('a.example', catalogue()), crawl.publish('b.example', otherSite)];
+        await operator.crawlInAdvance(homes);
+        await world.skip(12 * hourMs);
+        await operator.crawlInAdvance([`${home}noon`]);
+        await world.skip(12 * hourMs + 5 * minuteMs);
+      },
+      async play() {
+        crawl.startTiming();
+        crawl.publish('a.example', { ...catalogue(), disallow: ['/cart'], robotsFailures: 1 });
+        crawl.publish('b.example', catalogue());
+        for (const url of [`${home}cart`, `${home}new`, `${otherHome}new`]) await operator.seed(url);
+        await operator.awaitPages();
+      },
+    },
+    'A site has changed a week later': {
+      setup: () =>
+        crawlLastWeek({
+          pages: {
+            '/': { links: ['/busy', '/cart', '/later', '/same'] },
+            '/busy': {},
+            '/cart': {},
+            '/same': {},
+          },
+        }),
+      async play() {
+        const pages = {
+          '/': { text: 'Sale', links: ['/new'] },
+          '/busy': { failures: 3 },
+          '/later': {},
+          '/same': { links: ['/more'] },
+        };
+        const readMeanwhile = async (): Promise<void> => {
+          while (!crawl.isFinished) {
+            await operator.read(`${home}busy`);
+            await operator.read(home);
+            await world.sleep(2_000);
+          }
+        };
+        await Promise.all([recrawl({ pages, disallow: ['/cart'] }), readMeanwhile()]);
+      },
+    },
+    'A page has been deleted a week later': {
+      setup: () => crawlLastWeek(catalogue()),
+      play: () => world.race(() => recrawl({ pages: {} })),
+      faults: ['error'],
+    },
+    'A trap is recrawled in the next two weeks': {
+      async setup() {
+        await crawlLastWeek(calendar());
+        const dueAt = world.now() + weekMs;
+        await world.skip(10_000);
+        await operator.crawlInAdvance([]);
+        await world.skip(dueAt - world.now() - 10_000);
+      },
+      async play() {
+        await recrawl(calendar());
+        await world.sleep(30_000);
+      },
+    },
+  };
+}
