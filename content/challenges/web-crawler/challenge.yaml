@@ -18,7 +18,7 @@ prices:
     balancerPerGb: 0,
     egressPerGb: 0,
   }
-seconds: 17
+seconds: 18
 objective: { p99Ms: 1000, errors: 0.01, queuedMs: 60000 }
 
 handlers:

@@ -40,3 +40,4 @@ document-per-host:
   swallow context.db.sites.query in queue: The host stays due, so the next tick finds it.
   do not await Promise.allSettled of visit in queue: The host is due again when its lease expires.
   swallow visit in queue: '`Promise.allSettled` ignores the error anyway.'
+  drop guard on added.length in addLinks: The document is written back with the same frontier.

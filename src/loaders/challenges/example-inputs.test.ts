@@ -45,9 +45,11 @@ test.each([...bySlug])(
   async (slug, { challenge, references }) => {
     const examples = Object.entries(challenge.handlers?.examples ?? {});
     const inputTypes = inputTypesOf(challenge.handlers?.api ?? '');
+    // A crawler reads `robots.txt` first, and then waits for the host's next turn.
+    const advanceMs = slug === 'web-crawler' ? 3_000 : 1_000;
     const actions = examples.flatMap(([operation, input]): Action[] => [
       { operation, input: JSON.stringify(input), inputType: inputTypes[operation] },
-      { advanceMs: 1_000 },
+      { advanceMs },
     ]);
     expect(examples.length).toBeGreaterThan(1);
     for (const reference of references) {
