@@ -1,4 +1,4 @@
-/** Two different users, in either order. A user's ID is a positive integer. */
+/** Two different users, in either order. A user's ID is a positive integer below 2⁵³. */
 export interface Pair {
   user: number;
   other: number;

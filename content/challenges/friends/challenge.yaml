@@ -4,10 +4,10 @@ difficulty: easy
 minutes: 15
 concepts: [data modelling, partition keys, secondary indexes, dual writes, transactions]
 lessons: [designs/social-graph]
-version: 1
+version: 2
 
 budget: 1800
-bestCost: 798
+bestCost: 552
 prices: { queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 4
 objective: { p99Ms: 400, errors: 0.01 }

@@ -73,3 +73,80 @@ messages-in-order:
     - { replace: 'other: lowId }', with: 'other: lowId, areFriends }' }
     - { replace: 'updateList({ user, other }', with: 'updateList({ user, other, areFriends }' }
     - { replace: 'if (friendship)', with: 'if (areFriends ?? friendship)' }
+
+batched-reads:
+  belief: If a service collects many lists into one query, a single shard can serve them all.
+  scenario: normal
+  from: two-rows
+  parts:
+    db: { shards: 1, replicas: 2, primaryReads: true }
+  handlers:
+    - replace: export default {
+      with: |-
+        let batch;
+        async function readBatch(db) {
+          await new Promise((resolve) => setTimeout(resolve, 25));
+          const { users } = batch;
+          batch = undefined;
+          return db.friends.query({ user: { in: users } });
+        }
+        export default {
+    - replace: const rows = await db.friends.query({ user });
+      with: |-
+        batch ??= { users: [], rows: readBatch(db) };
+        batch.users.push(user);
+        const rows = (await batch.rows).filter((row) => row.user === user);
+
+renewed-ttl:
+  belief: A short TTL repairs a failed invalidation, even if every read renews it.
+  scenario: every-fault
+  rule: right-list
+  from: two-rows
+  parts:
+    api: { calls: [{ to: db }, { to: cache }] }
+    cache: {}
+  handlers:
+    - { replace: 'export default {', with: 'const uncached = {' }
+    - replace: '} satisfies Handlers;'
+      with: |-
+        };
+        const invalidating = (change) => async (pair, context) => {
+          await change(pair, context);
+          await Promise.allSettled([pair.user, pair.other].map((id) => context.cache.delete(`${id}`)));
+        };
+        export default {
+          befriend: invalidating(uncached.befriend),
+          unfriend: invalidating(uncached.unfriend),
+          async friends({ user }, context) {
+            const cached = await context.cache.get(`${user}`);
+            const list = cached ?? (await uncached.friends({ user }, context));
+            await context.cache.set(`${user}`, list, { ttlMs: 1_000, ...(cached && { ifEquals: cached }) });
+            return list;
+          },
+        };
+
+tombstones-within-limit:
+  belief: A user has at most 1,200 friends, and so at most 1,200 rows, although former friends keep theirs.
+  scenario: every-fault
+  rule: right-list
+  from: two-rows
+  parts:
+    db:
+      tables:
+        friends:
+          columns: { user: number, other: number, ended: boolean? }
+          partitionKey: [user]
+          sortKey: [other]
+  handlers:
+    - { replace: 'delete({ user, other })', with: 'put({ user, other, ended: true })' }
+    - { replace: 'delete({ user: other,', with: 'put({ ended: true, user: other,' }
+    - { replace: 'query({ user })', with: 'query({ user }, { limit: 1_200 })' }
+    - { replace: rows.map, with: 'rows.filter((row) => !row.ended).map' }
+
+ids-in-32-bits:
+  belief: A user’s ID fits in 32 bits.
+  scenario: every-fault
+  rule: right-list
+  from: derived-lists
+  handlers:
+    - { replace: 'friends.sort((a, b) => a - b)', with: '[...Uint32Array.from(friends).sort()]' }

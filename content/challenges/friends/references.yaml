@@ -28,3 +28,11 @@ derived-lists:
           partitionKey: [lowId]
           sortKey: [id]
         lists: { columns: { user: number, friends: json }, partitionKey: [user] }
+
+cached-lists:
+  title: Two rows, and recent lists in memory
+  about: A list may be 2 s out of date, so the service keeps it for that long and never invalidates it. Four shards then just suffice.
+  from: two-rows
+  tight: true
+  parts:
+    db: { shards: 4 }
