@@ -2,7 +2,7 @@ export interface Message {
   /** The sequence number: 1 for the first message of a chat, 2 for the second, and so on. */
   seq: number;
   sender: number;
-  /** Created by the sender's phone, and repeated in a retry. It is unique only for one sender in one chat. */
+  /** Any text that the sender's phone chooses, and repeats in a retry. It is unique only for one sender in one chat. */
   clientId: string;
   /** Any text of up to 1,000 characters. */
   text: string;

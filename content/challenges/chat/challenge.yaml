@@ -4,10 +4,10 @@ difficulty: medium
 minutes: 35
 concepts: [sequence numbers, idempotency keys, cursors, transactional outbox, synchronous replication]
 lessons: [designs/chat]
-version: 1
+version: 2
 
 budget: 3600
-bestCost: 1642
+bestCost: 582
 prices: { externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 3
 objective: { p99Ms: 600, errors: 0.01 }
@@ -27,7 +27,7 @@ handlers:
       scenarios: [first-users]
     - id: scale
       title: Scale it
-      about: The traffic is now more than one database server can handle. Stay within the budget.
+      about: Traffic has grown tenfold. Add shards, or write less for each message, and stay within the budget.
       scenarios: [normal]
     - id: survive
       title: Survive failures

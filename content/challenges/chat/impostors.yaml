@@ -71,3 +71,33 @@ repeated-creation:
   from: counter-row
   handlers:
     - { replace: 'if (isNew) ', with: '' }
+
+first-receipt-wins:
+  belief: If the insert of a first receipt fails, a later position is stored already.
+  scenario: every-fault
+  rule: unread
+  from: append-to-log
+  handlers:
+    - { replace: 'const isFirst = await db.receipts.insert({ chat, user, upTo });', with: '' }
+    - { replace: 'if (!isFirst) await', with: 'const isAdvanced = await' }
+    - replace: '{ lt: upTo } } });'
+      with: |-
+        { lt: upTo } } });
+        if (!isAdvanced) await db.receipts.insert({ chat, user, upTo });
+
+aligned-pages:
+  belief: A phone that is far behind asks for pages that start at a multiple of 50.
+  scenario: every-fault
+  rule: history
+  from: counter-row
+  handlers:
+    - { replace: '{ gt: after }', with: '{ gt: after, lte: after - (after % 50) + 50 }' }
+
+few-attempts:
+  belief: Five attempts always find a free number, unless the message is stored already.
+  scenario: every-fault
+  rule: one-number
+  from: append-to-log
+  handlers:
+    - { replace: 'attempt < 20', with: 'attempt < 5' }
+    - { replace: "throw new Error('The chat is too busy.');", with: 'return lastSeq({ chat }, db);' }

@@ -23,3 +23,12 @@ append-to-log:
   limit context.db.messages.query to 20 in queue: Pushed messages are marked, so the next run of the job gets the next 20.
   do not await Promise.allSettled of push in queue: A message is marked only after its push has succeeded.
   swallow push in queue: A message is marked only after its push has succeeded.
+latest-push:
+  do not await db.outbox.delete in deliver: If the entry stays, its message is pushed again.
+  swallow db.outbox.delete in deliver: If the entry stays, its message is pushed again.
+  move tx.messages.query out of its transaction in send: The unique index rejects the commit of a duplicate, and the phone’s retry finds the original.
+  swallow context.db.outbox.query in queue: The job runs again half a second later.
+  do not await Promise.allSettled of deliver in queue: An entry stays in the outbox until its push has succeeded.
+  swallow deliver in queue: An entry stays in the outbox until its push has succeeded.
+  skip db.outbox.delete in deliver: The latest message of each chat is then pushed again and again, which devices ignore.
+  limit context.db.outbox.query to 1000 in queue: Pushed entries are deleted, so the next run of the job gets the rest.

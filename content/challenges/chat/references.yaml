@@ -12,13 +12,13 @@ counter-row:
       replicas: 1
       replication: sync
       tables:
-        chats: { columns: { chat: number, lastSeq: number }, partitionKey: [chat] }
-        messages:
+        chats: &chats { columns: { chat: number, lastSeq: number }, partitionKey: [chat] }
+        messages: &messages
           columns: { chat: number, seq: number, sender: number, clientId: string, text: string }
           partitionKey: [chat]
           sortKey: [seq]
           indexes: [{ columns: [chat, sender, clientId], unique: true }]
-        members:
+        members: &members
           columns: { chat: number, user: number, readSeq: number }
           partitionKey: [chat]
           sortKey: [user]
@@ -55,3 +55,21 @@ append-to-log:
           columns: { chat: number, user: number, upTo: number }
           partitionKey: [chat]
           sortKey: [user]
+
+latest-push:
+  title: One outbox entry for each chat, on a single shard
+  about: The counter again, but only the latest message of a chat is pushed, and nothing claims it first. That saves enough writes for one shard, with no headroom.
+  tight: true
+  parts:
+    phones: { calls: [{ to: api }] }
+    api: { calls: [{ to: db }] }
+    queue: { workers: 1, everyMs: 500, calls: [{ to: db }, { to: gateway }] }
+    db:
+      cores: 4
+      replicas: 1
+      replication: sync
+      tables:
+        chats: *chats
+        messages: *messages
+        members: *members
+        outbox: { columns: { chat: number, seq: number, message: json }, partitionKey: [chat] }
