@@ -4,7 +4,7 @@ difficulty: easy
 minutes: 15
 concepts: [rate limiting, atomic counters, failing open, failing closed, timeouts]
 lessons: [designs/rate-limiter]
-version: 1
+version: 2
 
 budget: 850
 bestCost: 419
@@ -30,8 +30,8 @@ handlers:
       scenarios: [normal]
     - id: survive
       title: Survive failures
-      about: The interviewer asks what happens when a server dies, when the cache restarts, and when it stops responding.
-      scenarios: [server-dies, cache-restarts, cache-unreachable]
+      about: The interviewer asks what happens when a server dies, when the cache restarts, and when it stops responding or stays down.
+      scenarios: [server-dies, cache-restarts, cache-unreachable, cache-stays-down]
     - id: every-fault
       title: Survive every fault
       about: The interviewer points at each call in turn, and asks what the check answers if that call fails.

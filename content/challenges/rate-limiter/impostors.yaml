@@ -115,3 +115,47 @@ short-ttl:
   handlers:
     - replace: 'ttlMs: hourMs'
       with: 'ttlMs: 600_000'
+
+fallback-without-window:
+  belief: An outage lasts only a few seconds, so one allowance can cover it.
+  scenario: cache-stays-down
+  rule: request-allowed
+  from: fixed-windows
+  handlers:
+    - { replace: 'local.second !== second', with: 'local.second === 0' }
+    - { replace: 'countLocally(account) <= 10', with: 'countLocally(account) <= 50' }
+
+one-too-many:
+  belief: The 20 extra requests leave room for an eleventh in each second.
+  scenario: every-fault
+  rule: request-limit
+  from: fixed-windows
+  handlers:
+    - { replace: 'return count <= 10', with: 'return count <= 11' }
+
+slow-refill:
+  belief: Rounding a refill down to whole tokens loses too little to matter.
+  scenario: every-fault
+  rule: request-allowed
+  from: bucket-and-log
+  handlers:
+    - replace: ((updated - old.updated) * rate) / 1_000
+      with: Math.floor((updated - old.updated) / 100)
+
+renewed-log:
+  belief: A log needs no pruning if it expires an hour after its latest entry.
+  scenario: every-fault
+  rule: login-allowed
+  from: bucket-and-log
+  handlers:
+    - replace: 'put({ user, id: crypto.randomUUID() },'
+      with: 'put([...recent, { user, id: crypto.randomUUID() }],'
+
+cleaned-names:
+  belief: A name makes a safer key without its punctuation.
+  scenario: every-fault
+  rule: login-allowed
+  from: fixed-windows
+  handlers:
+    - replace: '{ user, hour }'
+      with: "{ user: user.replace(/[^a-z0-9]/gi, ''), hour }"

@@ -33,8 +33,16 @@ cache-unreachable:
   faults: [{ does: vanish, kind: cache, atMs: 500, forMs: 3000, detectMs: 60000 }]
   why: If checks were slow, shorten the timeout of the connection to the cache. If they failed, catch the error. Allowing everything lets the flood through, and rejecting everything takes the API down, so count in each instance’s memory until the cache is back.
 
+cache-stays-down:
+  title: The cache stays down
+  about: Every call to a cache fails for 20 s. One account floods the API, and another stays just within its limit.
+  load: 0.02
+  seconds: 20
+  faults: [{ does: err, kind: cache, atMs: 0, forMs: 20000 }]
+  why: A fallback is a rate limiter too, so its counts must start again each second. However long the outage was, return to the shared counters within 6 s.
+
 every-fault:
   title: Every fault at every call
-  about: In the test cases, checks race for a user’s first and last attempts, and an attacker comes back later in the hour, in the next hour and on the next day. A login check may fail during a fault.
+  about: In the test cases, accounts stay just within their limit or exceed it for a long time, checks race for a user’s first and last attempts, users log in for hours and around the end of a window, and names are similar. A login check may fail during a fault.
   explore: { pauseMs: 500 }
   why: Allow a login attempt only after it has been counted durably, and keep the count for the whole hour. A check of an API request needs an answer even if its store fails.
