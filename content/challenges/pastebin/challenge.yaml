@@ -4,7 +4,7 @@ difficulty: easy
 minutes: 15
 concepts: [data modelling, key generation, object storage, expiry, caching]
 lessons: [designs/url-shortener]
-version: 2
+version: 3
 
 budget: 1900
 bestCost: 789

@@ -122,3 +122,29 @@ text-before-row:
   handlers:
     - { replace: 'length: 10', with: 'length: 8' }
     - { replace: 'let id = randomId();', with: 'let id = randomId(); await objects.put(id, text);' }
+
+zero-means-default:
+  belief: A TTL of 0 means that none was given.
+  scenario: every-fault
+  rule: expiry
+  from: objects-and-cdn
+  handlers:
+    - { replace: '+ ttlMs', with: '+ (ttlMs || 86_400_000)' }
+
+five-year-lifecycle:
+  belief: No paste needs its text for more than five years.
+  scenario: every-fault
+  rule: same-text
+  from: metadata-row
+  handlers:
+    - { replace: 'put(id, text)', with: 'put(id, text, { ttlMs: 5 * 365 * 86_400_000 })' }
+
+long-lived-in-cdn:
+  belief: A paste that was created for a month can safely be cached for a minute.
+  scenario: every-fault
+  rule: expiry
+  from: objects-and-cdn
+  handlers:
+    - { replace: '{ text, expiresAt: Date', with: '{ text, ttlMs, expiresAt: Date' }
+    - replace: cacheFor(paste.expiresAt - Date.now());
+      with: if (paste.ttlMs > 86_400_000) cacheFor(60_000);

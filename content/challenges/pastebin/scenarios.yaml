@@ -27,6 +27,6 @@ machines-die:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have short, large, empty and nearly equal texts, pastes that expire together or live for years, and two requests that draw the same random ID, if that is likely among a billion pastes.
+  about: The test cases have texts of every size, equal and nearly equal texts, mistyped links, pastes that expire at once, together or after years, views just before and after an expiry, and two requests that draw the same random ID, if that is likely among a billion pastes.
   explore: { pauseMs: 500 }
   why: A link must not be returned before its text is stored, and a failed read is not a missing paste. If two pastes got one link, let the store reject an ID that is taken, or use more characters.
