@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 50
 concepts: [data modelling, partition keys, fan-out on write, fan-out on read, celebrity problem, idempotency]
 lessons: [designs/news-feed]
-version: 2
+version: 3
 
 budget: 2600
 bestCost: 1200

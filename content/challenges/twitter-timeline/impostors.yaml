@@ -121,3 +121,19 @@ return-in-batch:
   parts: { queue: { batch: 10 } }
   handlers:
     - { replace: 'author })) continue;', with: 'author })) return;' }
+
+gap-at-the-threshold:
+  belief: An account has either more or fewer than 400 followers.
+  scenario: every-fault
+  rule: complete
+  from: timeline-table
+  handlers:
+    - { replace: 'maxFanOut = 500', with: 'maxFanOut = 400' }
+    - { replace: 'else await', with: 'else if (followers.length < maxFanOut) await' }
+
+ids-in-32-bits:
+  belief: A post’s ID fits in 32 bits.
+  scenario: every-fault
+  from: cached-ids
+  handlers:
+    - { replace: 'new Set(lists.flat())', with: 'new Set(Uint32Array.from(lists.flat()))' }

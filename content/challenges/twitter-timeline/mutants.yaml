@@ -4,8 +4,10 @@ timeline-table:
   drop guard on db.celebrities.get in queue: The count of the followers then recognises the celebrity again.
   swallow db.celebrities.get in queue: The count of the followers then recognises the celebrity again.
   return for continue after db.celebrities.get in queue: This design’s queue delivers one message at a time.
+  limit db.celebrities.query to 1000 in celebritiesFollowedBy: There are dozens of celebrities, not thousands.
 cached-ids:
-  halve max of listLength: A list of 25 still has the ten newest posts, unless more than 15 older ones arrive after them.
+  limit db.celebrities.query to 1000 in pulledIds: There are dozens of celebrities, not thousands.
+  halve max of listLength: A list that overflows loses its rebuilt IDs first, and is then rebuilt again.
   do not await cache.prepend in pushedIds: A list without the rebuilt IDs is rebuilt again by the next read.
   swallow cache.prepend in pushedIds: A list without the rebuilt IDs is rebuilt again by the next read.
   drop guard on celebrities.expiresAt in pulledIds: The list is then read for every timeline, which only costs more.
