@@ -48,7 +48,7 @@ test('requests are tried offline, survive mistakes, and run again after an edit'
   await sendRequest(page, 'create', '{ "text": "loop" }');
   await expect(panel).toContainText('input.ttlMs must be a number, but is missing');
   await sendRequest(page, 'create', '{ "text": "loop", "ttlMs": 60000 }');
-  await expect(panel).toContainText('endless loop');
+  await expect(panel).toContainText(/The handler create, line 3: .*endless loop/);
   await sendRequest(page, 'view');
   await expect(requests.first()).toContainText('→ "Hello"');
   await panel.getByRole('button', { name: '+1 day' }).click();

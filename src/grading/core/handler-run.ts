@@ -1,8 +1,9 @@
 import type { Failure } from '../../domain/report.ts';
 import type { Measurement, RunConfig } from '../../lab/engine/measure.ts';
-import type { Replay, ReplayConfig } from '../../lab/handlers/console/actions.ts';
+import { loopTag, type Replay, type ReplayConfig } from '../../lab/handlers/console/actions.ts';
 import { handlersFile, lineTag } from '../../lab/handlers/trail.ts';
 import { tagCalls } from '../compile/tag-calls.ts';
+import { tagLoops } from '../compile/tag-loops.ts';
 import { grade } from './grade.ts';
 import type { Runtime, StageSuite } from './runtime.ts';
 
@@ -67,7 +68,8 @@ async function callEngine<Result extends object>(
   let outcome: Result | HandlerFailure | undefined;
   /** A verdict that stands even if the runs that explain it fail. */
   let provisional: Result | undefined;
-  const files = { [handlersFile]: tagCalls(run.program?.handlers ?? '', lineTag) };
+  const source = tagCalls(run.program?.handlers ?? '', lineTag);
+  const files = { [handlersFile]: entry === 'replayActions' ? tagLoops(source, loopTag) : source };
   const report = await grade(
     { files, stages: [suiteOf(entry, engine, run)], limits, stopAtFailure: true, confined: true },
     runtime,

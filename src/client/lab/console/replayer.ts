@@ -116,7 +116,7 @@ export class Replayer {
 function crashOf(culprit: Entry, { failure, line, isMistake }: Failure, entries: readonly Entry[]): Crash {
   if (isMistake) return { culprit, problem: { text: failure, line }, skipped: [] };
   const subject = 'operation' in culprit ? `\`${culprit.operation}\`` : 'An advance of the clock';
-  // An endless loop takes seconds to detect, and every later entry could meet it again.
+  // An endless loop takes a second or more to detect, and every later entry could meet it again.
   const skipped = entries.slice(entries.indexOf(culprit) + 1);
   return { culprit, problem: { text: `${subject} did not finish. ${failure}`, line }, skipped };
 }

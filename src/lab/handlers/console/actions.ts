@@ -67,3 +67,12 @@ export interface Replay {
   listings: Listing[];
   clockMs: number;
 }
+
+/** The global that each loop of the handlers calls with its line, in every iteration. */
+export const loopTag = '__loop';
+
+/** Why a replay was ended early, and the line of the loop. */
+export interface EndlessLoop {
+  failure: string;
+  line: number;
+}

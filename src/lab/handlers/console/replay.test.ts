@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Parts } from '../../challenge/schema.ts';
 import type { Code } from '../handler-run.ts';
 import { configOf, resultOf, type Setup } from '../handlers-fixture.ts';
-import type { Action, Replay } from './actions.ts';
+import { loopTag, type Action, type Replay } from './actions.ts';
 import type { InputType } from './input-type.ts';
 import { replayActions } from './replay.ts';
 
@@ -11,7 +11,7 @@ const withNotes = { tables: { notes: { columns: { id: 'string', text: 'string' }
 
 function replay(parts: Parts, handlers: Setup['handlers'], actions: Action[]): Promise<Replay> {
   const setup: Setup = { parts, handlers, workload: () => ({ arrivals: {} }) };
-  return resultOf(replayActions({ ...configOf(setup), actions }, setup as Code));
+  return resultOf(replayActions({ ...configOf(setup), actions }, setup as Code)) as Promise<Replay>;
 }
 
 const send = (operation: string, input: object = {}): Action => ({ operation, input: JSON.stringify(input) });
@@ -93,6 +93,51 @@ test('a handler that never ends is stopped', async () => {
   const { outcomes } = await replay({ cache: {} }, handlers, [send('read'), write]);
   for (const { problem } of outcomes) expect(problem?.text).toContain('endless loop');
   expect(outcomes[1]?.story?.steps.length).toBeLessThan(100);
+});
+
+describe('a loop that only computes', () => {
+  type Handler = (iterate: (line: number) => boolean, wait: () => Promise<unknown>) => unknown;
+
+  /** Each iteration takes 1 ms. */
+  function replayLoop(handler: Handler): Promise<Replay> {
+    let nowMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    onTestFinished(() => clock.mockRestore());
+    const handlers: Setup['handlers'] = (globals) => {
+      const iterate = (line: number): boolean => {
+        nowMs += 1;
+        return Reflect.get(globals, loopTag)(line);
+      };
+      return { write: async (_, { cache }) => handler(iterate, () => cache.get('key')) };
+    };
+    return replay({ cache: {} }, handlers, [write]);
+  }
+
+  test('is named, and not the loops around it or inside it', async () => {
+    const end = await replayLoop((iterate) => {
+      while (iterate(1)) while (iterate(2)) for (let count = 0; count < 50; count += 1) iterate(3);
+    });
+    expect(end).toEqual({ failure: expect.stringContaining('endless loop'), line: 2 });
+  });
+
+  test('is reported even if the handler catches the error', async () => {
+    const end = await replayLoop((iterate) => {
+      try {
+        for (;;) iterate(4);
+      } catch {
+        return null;
+      }
+    });
+    expect(end).toMatchObject({ line: 4 });
+  });
+
+  test('gets more time after each call', async () => {
+    const end = await replayLoop(async (iterate, wait) => {
+      for (let count = 0; iterate(1) && count < 5_000; count += 1) if (count % 800 === 0) await wait();
+      return 'done';
+    });
+    expect(outputsOf(end)).toEqual(['"done"']);
+  });
 });
 
 test('a day skips most runs of a job and says so, but delivers a delayed message on time', async () => {
