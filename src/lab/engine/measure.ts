@@ -47,6 +47,8 @@ export interface RunConfig {
   choices?: Record<string, SizeChoices>;
   /** Leaves out the further runs that measure the demand behind an overload. */
   skipsDemand?: boolean;
+  /** The result of this run with `skipsDemand`. If it is set, only the demand is measured. */
+  measured?: Measurement;
   /** The katas whose code replaces the built-in code. */
   own?: readonly (Pick<LabKata, 'slug' | 'gives'> & { title?: string })[];
 }
@@ -83,16 +85,16 @@ const demandRequests = 10_000;
 
 /** Simulates the reader's settings and, if a component is saturated, measures the demand on it. */
 export function measureRun(config: RunConfig, own: Record<string, LearnerCode> = {}): Measurement {
-  const measured = measureOutcome(config, own);
-  // The sandbox gives a kata's code the time for one run.
-  if (config.skipsDemand || config.exact?.stopOnMiss || Object.keys(own).length > 0) return measured;
+  const measured = config.measured ?? measureOutcome(config, own);
+  if (config.skipsDemand || config.exact?.stopOnMiss) return measured;
   const faults = config.exact?.faults ?? faultsOf(config);
   const length = config.exact ?? runLength(faults, demandRequests);
-  const steps = explainOverload(measured, { ...config, faults, keepsBlame: !config.exact });
+  const hasOwnRing = Object.values(own).some(({ ring }) => ring !== undefined);
+  const steps = explainOverload(measured, { ...config, faults, hasOwnRing, keepsBlame: !config.exact });
   let step = steps.next();
   while (!step.done) {
     const demand = new DemandMeter(trafficLabels(config.design));
-    simulate(step.value.design, { ...length, load: measured.load, faults, demand });
+    simulate(step.value.design, { ...length, load: measured.load, faults: step.value.faults, own, demand });
     step = steps.next(demand);
   }
   return step.value;

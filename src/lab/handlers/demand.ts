@@ -61,9 +61,10 @@ export async function* withDemand(
   if (step.done) return result;
   yield { provisional: result };
   while (!step.done) {
-    const { design, hasInstantDatabases } = step.value;
+    const { design, faults, hasInstantDatabases } = step.value;
+    const exact = { ...config.exact, faults };
     const demand = new DemandMeter(labels, hasInstantDatabases);
-    const run = new HandlerRun({ ...config, design }, { ...code, demand }, new WorkMeter(maxSlices));
+    const run = new HandlerRun({ ...config, design, exact }, { ...code, demand }, new WorkMeter(maxSlices));
     for await (const _ of run.play()) {
       if (demand.progress.ended) break;
       yield 1;

@@ -107,6 +107,16 @@ function usageByKind(
   }
 }
 
+/** A component's monthly cost. Without measurements, only that of its machines. */
+export function costOf(
+  component: Component | undefined,
+  prices: Prices,
+  measured?: Partial<ComponentResult>,
+): number {
+  const usage = usageOf(component, measured);
+  return sum(priceNames.map((name) => (usage[name] ?? 0) * (prices[name] ?? priceList[name].dollars)));
+}
+
 /** Adds each component's monthly cost, and the total, to existing results. A price change needs no new run. */
 export function applyPrices(
   design: Design,
@@ -114,10 +124,7 @@ export function applyPrices(
   prices: Prices,
 ): Pick<SimulationResult, 'parts' | 'cost'> {
   const parts = Object.entries(measured).map(([id, result]) => {
-    const usage = usageOf(design.parts[id], result);
-    const cost = sum(
-      priceNames.map((name) => (usage[name] ?? 0) * (prices[name] ?? priceList[name].dollars)),
-    );
+    const cost = costOf(design.parts[id], prices, result);
     return [id, { ...result, cost }] as const;
   });
   return { parts: Object.fromEntries(parts), cost: sum(parts.map(([, { cost }]) => cost)) };

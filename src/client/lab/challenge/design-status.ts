@@ -3,7 +3,7 @@ import { sum } from '../../../domain/sum.ts';
 import { dollars } from '../../../lab/challenge/describe.ts';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { Design } from '../../../lab/model/design.ts';
-import { priceList, priceNames, usageOf } from '../../../lab/model/prices.ts';
+import { costOf } from '../../../lab/model/prices.ts';
 import type { Summary } from '../editor/status-bar.tsx';
 import { verdict as describeResult } from '../results/verdict.ts';
 import type { OpenTest } from './use-open-test.ts';
@@ -31,10 +31,7 @@ export function describeSpending(
   design: Design,
   measured: number | undefined,
 ): string {
-  const fixedCosts = Object.values(design.parts).flatMap((component) => {
-    const usage = usageOf(component);
-    return priceNames.map((name) => (usage[name] ?? 0) * (prices[name] ?? priceList[name].dollars));
-  });
+  const fixedCosts = Object.values(design.parts).map((component) => costOf(component, prices));
   const cost = Math.round(measured ?? sum(fixedCosts));
   const amount = `${dollars(cost)} a month${measured === undefined ? ' before storage and traffic' : ''}`;
   return `${amount} · ${cost > budget ? 'over the budget of' : 'budget'} ${dollars(budget)}`;

@@ -1,10 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { InlineCode } from '../../ui/inline-code.tsx';
 import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
+import type { Measurement } from '../../../lab/engine/measure.ts';
+import type { Overload } from '../../../lab/model/overload.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { RunPlots } from '../results/run-plots.tsx';
 import { RunReport } from '../results/run-report.tsx';
 import type { Outcome } from './outcome.ts';
+import { describeOverspending } from './overspending.ts';
 import type { OpenTest } from './use-open-test.ts';
 import type { Submission } from './use-submission.ts';
 
@@ -87,7 +90,14 @@ export function TestList(props: TestListProps) {
   );
 }
 
-function TestReport({ challenge, kit, outcome, test, component, onStep }: TestListProps): ComponentChildren {
+/** The open test's design at the normal load, if that has run. */
+function normalResult({ submission, test }: TestListProps): Measurement | undefined {
+  if (test.scenario.id === 'normal') return test.verdict?.result;
+  return test.isLive ? undefined : submission?.finished.find(({ id }) => id === 'normal')?.result;
+}
+
+function TestReport(props: TestListProps): ComponentChildren {
+  const { challenge, kit, outcome, test, component, onStep } = props;
   const { scenario, design, verdict, moment, setMoment } = test;
   if (!verdict) return null;
   const { result, state, missed, line } = verdict;
@@ -105,7 +115,9 @@ function TestReport({ challenge, kit, outcome, test, component, onStep }: TestLi
   const plots = (
     <RunPlots design={design} result={result} component={component} moment={moment} onMoment={setMoment} />
   );
-  const report = { design, result, plots, hint };
+  const costWarningOf = (overload: Overload): string | undefined =>
+    describeOverspending(challenge, design, overload, normalResult(props)?.parts);
+  const report = { design, result, plots, hint, costWarningOf };
   if (kit) return <kit.HandlerReport {...report} challenge={challenge} onStep={onStep} />;
   return (
     <div aria-busy={test.isBusy}>

@@ -34,14 +34,14 @@ export function opensWithTrace(result: Measurement): boolean {
 
 /** The result of a run with handlers: the cause of a failure and its trace, with the rest folded. */
 export function HandlerReport(props: HandlerReportProps) {
-  const { design, result, plots, hint } = props;
+  const { design, result, plots, hint, costWarningOf } = props;
   const { stories = [], calls = [], log = [], advice, search } = result.handlers ?? {};
   const deciding = decidingStory(result);
   const others = stories.filter((story) => story !== deciding);
   const hasTraffic = result.moments.length > 0;
   return (
     <div class="run-report">
-      <Overloads result={result} />
+      <Overloads result={result} costWarningOf={costWarningOf} />
       {deciding && <Trace key={deciding.title} {...props} story={deciding} />}
       <Cause result={result}>{advice && <p>{message(advice.text, advice.line)}</p>}</Cause>
       {search && <p class="soft">{describeSearch(search)}</p>}

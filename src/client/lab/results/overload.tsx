@@ -4,8 +4,14 @@ import type { SimulationResult } from '../../../lab/model/result.ts';
 import { InlineCode } from '../../ui/inline-code.tsx';
 import './overload.css';
 
+export interface OverloadsProps {
+  result: Pick<SimulationResult, 'explanation'>;
+  /** A warning about the cost of the suggested sizes. */
+  costWarningOf?: ((overload: Overload) => string | undefined) | undefined;
+}
+
 /** The components that lack capacity in a run, if that is why it fails. All but the first are folded. */
-export function Overloads({ result }: { result: Pick<SimulationResult, 'explanation'> }) {
+export function Overloads({ result, costWarningOf }: OverloadsProps) {
   const [first, ...others] = result.explanation.overloads ?? [];
   if (!first) return null;
   return (
@@ -13,20 +19,27 @@ export function Overloads({ result }: { result: Pick<SimulationResult, 'explanat
       <p class="overload-headline">
         <InlineCode text={first.headline} />
       </p>
-      <Demand {...first} />
+      <Demand {...first} warning={costWarningOf?.(first)} />
       {others.map((overload) => (
         <details key={overload.headline}>
           <summary>
             Also: <InlineCode text={overload.headline} />
           </summary>
-          <Demand {...overload} />
+          <Demand {...overload} warning={costWarningOf?.(overload)} />
         </details>
       ))}
     </div>
   );
 }
 
-function Demand({ demand, capacity, unit, remedy, sources }: Overload) {
+function Demand({
+  demand,
+  capacity,
+  unit,
+  remedy,
+  sources,
+  warning,
+}: Overload & { warning: string | undefined }) {
   const widthOf = (amount: number): string => `${(100 * amount) / Math.max(demand, capacity)}%`;
   return (
     <>
@@ -48,6 +61,11 @@ function Demand({ demand, capacity, unit, remedy, sources }: Overload) {
       <p>
         <InlineCode text={remedy} />
       </p>
+      {warning && (
+        <p>
+          <strong>{warning}</strong>
+        </p>
+      )}
     </>
   );
 }

@@ -7,11 +7,11 @@ import { symptomsOf } from '../../../lab/model/analysis/objective.ts';
 import type { Design } from '../../../lab/model/design.ts';
 import { Fold } from './fold.tsx';
 import { formatMs, formatRate, formatShare } from './labels.ts';
-import { Overloads } from './overload.tsx';
+import { Overloads, type OverloadsProps } from './overload.tsx';
 import { Findings, RunMetrics } from './run-analysis.tsx';
 import { blameLabel, withoutStories } from './verdict.ts';
 
-export interface RunReportProps {
+export interface RunReportProps extends OverloadsProps {
   design: Design;
   result: Measurement;
   plots: ComponentChildren;
@@ -20,7 +20,7 @@ export interface RunReportProps {
 }
 
 /** The result of a run without handlers: the cause of a failure and the graphs, with the rest folded. */
-export function RunReport({ design, result, plots, hint }: RunReportProps) {
+export function RunReport({ design, result, plots, hint, costWarningOf }: RunReportProps) {
   const isAboutData = !result.met && blameLabel(result) === 'problem';
   const traces = (
     <Fold title="Traces" opens={isAboutData}>
@@ -31,7 +31,7 @@ export function RunReport({ design, result, plots, hint }: RunReportProps) {
   );
   return (
     <div class="run-report">
-      <Overloads result={result} />
+      <Overloads result={result} costWarningOf={costWarningOf} />
       <Cause result={result} />
       {hint && <Fold title="Hint">{hint}</Fold>}
       {result.moments.length > 0 && (

@@ -23,3 +23,12 @@ test('names the kata that loops', async () => {
 test('blames no kata for a run that is merely long', async () => {
   expect(await messageIf(({ load }) => load > 1)).toMatch(/^This run was stopped.*Lower the load/);
 });
+
+test('measures the demand behind a failure, and keeps the result if that is stopped', async () => {
+  const run = { design: designOfSheet(emptySheet), load: 1, own };
+  const failed = { trace: { gives: { part: 'db', how: 'It is busy.' } } as Measurement };
+  const explained = { trace: { gives: { part: 'db', how: 'It needs twice the CPU.' } } as Measurement };
+  const stopped = { failure: { kind: 'timeout', message: 'Stopped.' } } as const;
+  expect(await runAndDiagnose(run, async ({ measured }) => (measured ? explained : failed))).toBe(explained);
+  expect(await runAndDiagnose(run, async ({ skipsDemand }) => (skipsDemand ? failed : stopped))).toBe(failed);
+});

@@ -9,13 +9,24 @@ export async function runAndDiagnose(
   run: RunConfig,
   execute: (run: RunConfig) => Promise<SceneResult<Measurement>>,
 ): Promise<SceneResult<Measurement>> {
-  const played = await execute(run);
-  if ('trace' in played || played.failure.kind === 'error') return played;
+  const played = await execute({ ...run, skipsDemand: true });
+  if ('trace' in played) {
+    if (!played.trace.gives) return played;
+    // Measuring the demand has its own time limit, so that it cannot cost the learner the result.
+    const explained = await execute({ ...run, measured: played.trace });
+    return 'trace' in explained ? explained : played;
+  }
+  if (played.failure.kind === 'error') return played;
   const withMessage = (message: string): SceneResult<Measurement> => ({
     failure: { ...played.failure, message },
   });
   for (const kata of run.own ?? []) {
-    const alone = await execute({ design: { ...run.design, faults: [] }, load: 1, own: [kata] });
+    const alone = await execute({
+      design: { ...run.design, faults: [] },
+      load: 1,
+      own: [kata],
+      skipsDemand: true,
+    });
     if ('failure' in alone) {
       return withMessage(
         `No request completes with your solution to “${kata.title ?? kata.slug}”. ${alone.failure.message}`,

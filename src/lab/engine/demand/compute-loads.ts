@@ -58,13 +58,20 @@ export function workerLoad(
   time: Timescale,
   heldMs: readonly number[],
 ): Load {
-  const meanMs = sum(heldMs) / Math.max(1, sum(seriesOf(time, (interval) => started[interval] ?? 0)));
-  const workMs = seriesOf(time, (interval) => {
-    const doneMs = heldMs[interval] ?? 0;
+  const totalOf = (counts: readonly number[]): number =>
+    sum(seriesOf(time, (interval) => counts[interval] ?? 0));
+  const meanMs = sum(heldMs) / Math.max(1, totalOf(started));
+  const messageMs = (interval: number): number => {
     const count = started[interval] ?? 0;
-    if (count >= minMessages) return ((arrived[interval] ?? 0) * doneMs) / count;
-    return (arrived[interval] ?? 0) * meanMs;
-  });
+    return count >= minMessages ? (heldMs[interval] ?? 0) / count : meanMs;
+  };
+  const estimatedMs = seriesOf(time, (interval) => (arrived[interval] ?? 0) * messageMs(interval));
+  // Messages fail fast during an outage, so that estimate can be less than the work that was done or is left.
+  const lastQuarter = seriesOf(time, messageMs).slice(-Math.ceil(time.intervals / 4));
+  const lateMessageMs = sum(lastQuarter) / lastQuarter.length;
+  const leftMs = (totalOf(arrived) - totalOf(started)) * lateMessageMs;
+  const correction = Math.max(1, (sum(heldMs) + leftMs) / Math.max(1, sum(estimatedMs)));
+  const workMs = estimatedMs.map((ms) => ms * correction);
   return sharedLoad('workers', held, ({ workers = config.workers }) => {
     const capacities = seriesOf(time, (interval) => Math.max(0, workers - (lost[interval] ?? 0)));
     return findPeak(workMs, capacities, time);

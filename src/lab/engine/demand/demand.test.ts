@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { random } from '../../../kit/random.ts';
 import { checkDesign } from '../../model/check-design.ts';
 import { faultSchema } from '../../model/fault.ts';
+import type { LearnerCode } from '../../model/learner-code.ts';
 import type { Overload } from '../../model/overload.ts';
 import { measureRun, type Measurement, type RunConfig } from '../measure.ts';
 import { Rng } from '../random/rng.ts';
@@ -82,11 +83,82 @@ describe('demand', () => {
     expectNear(demands['db'], 5, 8);
   });
 
+  test('includes the backlog that an outage leaves in a fallback queue', () => {
+    const measureWith = (size: object | undefined): Measurement => {
+      const parts = {
+        users: clients({ to: 'app' }, { perSecond: 500, writes: 1, skew: 0 }),
+        app: { kind: 'service', ms: 0.1, calls: [{ to: 'db' }, { to: 'queue', when: 'fallback' }] },
+        queue: { kind: 'queue', ms: 1, tries: 20, retryDelayMs: 100, calls: [{ to: 'db' }], ...size },
+        db: { kind: 'database', writeMs: 4 },
+      };
+      const design = checkDesign({ parts, objective: { p99Ms: 500, queuedMs: 8_000 } }, 'a design');
+      const faults = [faultSchema.parse({ does: 'die', part: 'db', atMs: 100, forMs: 3_000 })];
+      return measureRun({ design, load: 1, exact: { seconds: 9, faults } });
+    };
+    const overload = overloadOf(measureWith({ workers: 1 }));
+    expect(utilisationOf(overload)).toBeGreaterThan(1);
+    expect(measureWith(overload.sizes[0]).missed).toEqual([]);
+  });
+
   test('is not the cause when the only instance is down', () => {
     const result = measure(balanced({ ms: 1.75 }), [
       { does: 'die', part: 'target', atMs: 2_000, forMs: 2_000 },
     ]);
     expect([result.met, result.explanation.overloads]).toEqual([false, undefined]);
+  });
+});
+
+describe('behind a queue that may wait until a fault ends', () => {
+  function measureWith(does: string, sizes: Parts): Measurement {
+    const queue = { kind: 'queue', workers: 8, ms: 1, tries: 20, retryDelayMs: 500, calls: [{ to: 'db' }] };
+    const parts = {
+      ...behindService({ ...queue, ...sizes['target'] }, { writes: 1, skew: 0 }),
+      db: { kind: 'database', cores: 4, writeMs: 5, ...sizes['db'] },
+    };
+    const design = checkDesign({ parts, objective: { p99Ms: 500, queuedMs: 30_000 } }, 'a design');
+    const fault = { does, part: 'db', atMs: 500, forMs: 2_000, ...(does === 'slow' && { times: 20 }) };
+    return measureRun({ design, load: 1, exact: { seconds: 10, faults: [faultSchema.parse(fault)] } });
+  }
+
+  test.each([
+    ['slow', 'target', { workers: 2 }, 3],
+    ['slow', 'db', { cores: 2 }, 2.5],
+    ['die', 'target', { workers: 1 }, 3],
+  ])('the fault %s adds no demand on %s, and the suggested size passes', (does, part, size, demand) => {
+    const result = measureWith(does, { [part]: size });
+    expect(result.explanation.overloads).toMatchObject([{ part }]);
+    expectNear(overloadOf(result).demand, demand, 10);
+    expect(measureWith(does, { [part]: { ...size, ...overloadOf(result).sizes[0] } }).missed).toEqual([]);
+  });
+});
+
+describe('with a kata’s code', () => {
+  /** Runs in two steps, as the page does. The ring uses at most `maxNodes` of its nodes. */
+  function measureWithRing(size: object, maxNodes: number): Measurement {
+    const ring: LearnerCode['ring'] = () => {
+      const nodes: string[] = [];
+      return {
+        add: (node) => void nodes.push(node),
+        get: (key) => nodes[Number(key) % Math.min(maxNodes, nodes.length)],
+      };
+    };
+    const parts = behindService({ kind: 'database', cores: 1, readMs: 8, ...size }, { skew: 0 });
+    const design = checkDesign({ parts, objective: { p99Ms: 500 } }, 'a design');
+    const config = { design, load: 1, exact: { seconds: 6 } };
+    const json = JSON.stringify(measureRun({ ...config, skipsDemand: true }, { target: { ring } }));
+    return measureRun({ ...config, measured: JSON.parse(json) as Measurement }, { target: { ring } });
+  }
+
+  test('the suggested size passes', () => {
+    const overload = overloadOf(measureWithRing({ shards: 2 }, Infinity));
+    expectNear(utilisationOf(overload), 2, 10);
+    expect(measureWithRing({ shards: 2, ...overload.sizes[0] }, Infinity).missed).toEqual([]);
+  });
+
+  test('an uneven ring is blamed instead of the size', () => {
+    const overload = overloadOf(measureWithRing({ shards: 8 }, 1));
+    expectNear(utilisationOf(overload), 4, 10);
+    expect(overload.remedy).toMatch(/^Your hash ring/);
   });
 });
 

@@ -34,6 +34,8 @@ const maxSources = 5;
 const minShare = 0.01;
 /** The advice starts with a wasteful call if that causes this much of the demand. */
 const dominantShare = 0.5;
+/** The headroom of a suggested size covers a machine with this many times the expected work. */
+const maxImbalance = 1.2;
 
 /** How to make a call cheaper, if it is wasteful. */
 export type SavingOf = (source: DemandSource) => string | undefined;
@@ -46,6 +48,7 @@ interface Context {
   savingOf: SavingOf | undefined;
   /** Set if a queue or a fallback may let the design pass with less capacity than the demand. */
   mayNeedLess: boolean;
+  hasOwnRing: boolean;
 }
 
 /** `related` are the loads that a suggested size must carry, including `load`. */
@@ -53,7 +56,8 @@ export function describeOverload(load: Load, related: readonly Load[], context: 
   const { id, config } = context.usage.component;
   const { resource, demand, capacity, hot } = load;
   const utilisationAt = (size: Size): number => Math.max(...related.map((each) => each.utilisationAt(size)));
-  const sizes = findSizes(config, context.choices, utilisationAt);
+  const imbalance = describeImbalance(load, context);
+  const sizes = imbalance ? [] : findSizes(config, context.choices, utilisationAt);
   const sources = sourcesOf(load);
   const waste = resource === 'row' ? undefined : findWaste(sources, context);
   return {
@@ -66,8 +70,16 @@ export function describeOverload(load: Load, related: readonly Load[], context: 
     sizes,
     sources,
     headline: headlineOf(load, waste, context),
-    remedy: remedyOf(load, waste, sizes, context),
+    remedy: imbalance ?? remedyOf(load, waste, sizes, context),
   };
+}
+
+/** The advice if the learner's hash ring is uneven. Sizes assume the built-in hashing, so they would not hold. */
+function describeImbalance(load: Load, { hasOwnRing, usage }: Context): string | undefined {
+  if (!hasOwnRing || usage.component.shards < 2) return undefined;
+  const builtIn = load.utilisationAt({});
+  if (utilisationOf(load) <= maxImbalance * builtIn) return undefined;
+  return `Your hash ring spreads this work unevenly. With the built-in hashing, the busiest machine would need ${formatPercent(builtIn)} of its capacity.`;
 }
 
 function sourcesOf({ work }: Load): DemandSource[] {

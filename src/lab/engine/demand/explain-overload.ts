@@ -4,6 +4,7 @@ import { withLimitsHit } from '../../model/analysis/limits-hit.ts';
 import { saturatedUtilisation } from '../../model/analysis/objective.ts';
 import { highUtilisation } from '../../model/analysis/saturation.ts';
 import type { Design, Fault } from '../../model/design.ts';
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { Blame, Violation } from '../../model/findings.ts';
 import { displayName } from '../../model/format.ts';
 import { anySize, type Overload, type SizeChoices } from '../../model/overload.ts';
@@ -22,12 +23,15 @@ interface Settings {
   choices?: Record<string, SizeChoices> | undefined;
   /** Set if the blame must stay on its component, as in a lesson that names it. */
   keepsBlame?: boolean;
+  /** Set if the learner's code assigns keys to shards and nodes. */
+  hasOwnRing?: boolean;
   savingOf?: SavingOf;
 }
 
-/** A run that the caller makes with a `DemandMeter`, under the traffic and the faults of the failed one. */
+/** A run that the caller makes with a `DemandMeter`, under the traffic of the failed one. */
 interface DemandRun {
   design: Design;
+  faults: readonly Fault[];
   hasInstantDatabases: boolean;
 }
 
@@ -48,6 +52,9 @@ const requestRules: readonly Violation['rule'][] = [
   'faultP99Ms',
 ];
 const unrelatedFailures: readonly FailureCause[] = ['down', 'error', 'incomplete'];
+const delayingFaults: readonly Fault['does'][] = ['slow', 'die', 'vanish', 'err'];
+/** The share of a run after which a backlog must be shrinking. */
+const recoveryStart = 0.75;
 
 /** Yields each run that it needs, and is given that run's meter. It never changes the verdict. */
 export function* explainOverload(
@@ -56,7 +63,8 @@ export function* explainOverload(
 ): Generator<DemandRun, Result, DemandMeter> {
   if (!mayLackCapacity(result)) return result;
   const { design } = settings;
-  const first = findOverloads(yield { design, hasInstantDatabases: false }, result, settings);
+  const faults = settings.faults.filter((fault) => !isAbsorbed(fault, design, result));
+  const first = findOverloads(yield { design, faults, hasInstantDatabases: false }, result, settings);
   // Too few workers hide the demand on what they call, and handlers that conflict on a row inflate it.
   const queues = first.filter(({ resource }) => resource === 'workers');
   const hasInstantDatabases =
@@ -64,7 +72,7 @@ export function* explainOverload(
     first.some(({ resource, part }) => resource === 'row' && !receivesBatches(design, part));
   const hidesDemand = queues.some(({ part }) => design.parts[part]?.calls.length);
   if (!hidesDemand && !hasInstantDatabases) return withOverloads(result, first, settings);
-  const meter = yield { design: withEnoughWorkers(design, queues), hasInstantDatabases };
+  const meter = yield { design: withEnoughWorkers(design, queues), faults, hasInstantDatabases };
   const second = findOverloads(meter, result, settings).filter(({ part }) =>
     queues.every((queue) => queue.part !== part),
   );
@@ -87,6 +95,20 @@ function mayLackCapacity(result: Result): boolean {
   const isBroken = main?.part === gives.part && unrelatedFailures.includes(main.cause);
   if (isBroken && !breaks(['p99Ms', 'faultP99Ms'])) return false;
   return breaks(requestRules) && wasSaturated(result, gives.part);
+}
+
+/**
+ * Whether a fault only delays queued work, and for less time than the objective allows. The design then needs the capacity
+ * to catch up afterwards, and not the far greater capacity to keep up during the fault.
+ */
+function isAbsorbed(fault: Fault, design: Design, { seconds, violations }: Result): boolean {
+  // An invariant may have a deadline of its own.
+  if (violations.some(({ rule }) => rule === 'invariant')) return false;
+  const isBrief =
+    fault.forMs < design.objective.queuedMs && fault.atMs + fault.forMs < seconds * 1_000 * recoveryStart;
+  const awaited = awaitedByClients(design);
+  const isBehindQueue = targetsOf(design, fault).every((id) => !awaited.has(id));
+  return delayingFaults.includes(fault.does) && isBrief && isBehindQueue;
 }
 
 function staysSaturated({ moments }: Result, id: string): boolean {
@@ -151,6 +173,7 @@ function findOverloads(meter: DemandMeter, result: Result, settings: Settings): 
       time,
       choices: settings.choices?.[id] ?? anySize,
       savingOf: settings.savingOf,
+      hasOwnRing: settings.hasOwnRing ?? false,
       mayNeedLess: !awaited.has(id) || hasPatientCaller(settings.design, id),
     };
     const overloads: Overload[] = [];
