@@ -2,7 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { emptyResults } from '../../src/browser/storage/records.ts';
 import { submitButton, verdictTitle } from '../support/challenge-page.ts';
-import { component, openEditor, paletteItem, showTab } from '../support/design-editor.ts';
+import { component, openEditor, paletteItem, showWholePalette, showTab } from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -67,6 +67,7 @@ test('the code editor explains a missing component, and shares its undo with the
   await page.keyboard.press('Home');
   await page.keyboard.insertText('objects;');
   await expect(code.getByRole('status')).toContainText('Add Object store from the palette');
+  await showWholePalette(page);
   await paletteItem(page, 'Object store').click();
   await expect(code.getByRole('status')).toContainText('take objects from the handler’s second parameter');
   await firstLine.click();

@@ -1,5 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
+import { openDesignFile } from '../support/challenge-page.ts';
 import {
   component,
   connection,
@@ -7,6 +8,7 @@ import {
   middleOf,
   openEditor,
   paletteItem,
+  showWholePalette,
   showTab,
 } from '../support/design-editor.ts';
 
@@ -35,6 +37,7 @@ test('dropped components are connected and stay put, and a table is typed withou
   await expect(page.locator('.brief-stage:visible')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.brief-stage:visible')).toContainText('Add a service and a database');
   await expect(paletteItem(page, 'Service')).toBeEnabled();
+  await showWholePalette(page);
   const users = await centreOf(page, 'Users');
   const spot = { x: users.x - 150, y: users.y + 300 };
   await drag(paletteItem(page, 'Service'), { x: users.x, y: users.y + 150 });
@@ -60,6 +63,40 @@ test('dropped components are connected and stay put, and a table is typed withou
   await page.keyboard.press('ControlOrMeta+z');
   await expect(connection(page, 'Queue', 'Database')).toBeAttached();
   expect(await centreOf(page, 'Users')).toEqual(users);
+});
+
+test('in a crowded diagram, no label covers a box or another label, and a label selects its connection', async ({
+  page,
+}) => {
+  const calling = (...ids: string[]) => ({ calls: ids.map((to) => ({ to, tries: 2, timeoutMs: 200 })) });
+  const parts = {
+    users: { calls: [{ to: 'api' }] },
+    api: calling('db', 'cache', 'queue', 'objects'),
+    queue: calling('db', 'cache', 'objects'),
+    db: {},
+    cache: {},
+    objects: {},
+  };
+  const layout = {
+    users: [0, 0],
+    api: [0, 104],
+    queue: [0, 208],
+    db: [-160, 312],
+    cache: [0, 312],
+    objects: [160, 312],
+  };
+  await openEditor(page, '/challenges/pastebin/');
+  await openDesignFile(page, JSON.stringify({ parts, layout }));
+  await expect(page.locator('.de-plate')).toHaveCount(8);
+  const overlaps = await page.locator('.de-plate, .de-box').evaluateAll((shapes) => {
+    const areas = shapes.map((shape) => shape.getBoundingClientRect());
+    const overlap = (a: DOMRect, b: DOMRect): boolean =>
+      a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+    return areas.filter((a) => areas.some((b) => a !== b && overlap(a, b))).length;
+  });
+  expect(overlaps).toBe(0);
+  await page.locator('.de-label', { hasText: '3 attempts' }).click();
+  await expect(connection(page, 'Users', 'Service')).toHaveAttribute('aria-pressed', 'true');
 });
 
 test('the tallest reference design is legible, and plain JavaScript shows only its real mistake', async ({

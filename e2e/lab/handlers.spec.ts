@@ -9,7 +9,15 @@ import {
   testList,
   verdictTitle,
 } from '../support/challenge-page.ts';
-import { component, connection, drag, openEditor, paletteItem, showTab } from '../support/design-editor.ts';
+import {
+  component,
+  connection,
+  drag,
+  openEditor,
+  paletteItem,
+  showWholePalette,
+  showTab,
+} from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
 const { challenge, impostors } = await loadChallenge('pastebin');
@@ -38,6 +46,8 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await paletteItem(page, 'Service').click();
   await paletteItem(page, 'Database').click();
   await expect(connection(page, 'Service', 'Database')).toBeAttached();
+  await expect(paletteItem(page, 'Cache')).toHaveCount(0);
+  await expect(page.getByRole('spinbutton', { name: /^shards/ })).toBeHidden();
   await page.getByLabel('New table').click();
   await page.keyboard.type('pastes\n');
   await expect(page.getByLabel('New column')).toBeFocused();
@@ -65,6 +75,7 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await expect(verdictTitle(page)).toBeFocused();
   await expect(testList(page).locator('.story-title')).toBeInViewport();
   await expect(steps).toContainText(/db\.pastes\.insert.*view\(.*null/);
+  await expect(results.getByRole('button', { name: 'Next step' })).toBeInViewport({ ratio: 0.99 });
   await expect(currentStep).toContainText('key step');
   await expect(currentStep).toBeInViewport({ ratio: 0.99 });
   expect(await axeViolations(page)).toEqual([]);
@@ -98,6 +109,8 @@ test('the first stage of Pastebin is solved from the empty canvas, and survives 
   await results.getByRole('button', { name: 'Start stage 2' }).click();
   await expect(currentStage(page)).toContainText('Scale it');
   await expect(designStatus(page)).toContainText('budget');
+  await showTab(page, 'Diagram');
+  await expect(paletteItem(page, 'Cache')).toBeVisible();
 
   await page.reload();
   await expect(component(page, 'Database')).toContainText('db.pastes (id)');
@@ -187,6 +200,7 @@ test('on a laptop, the canvas has a third of the window to itself, and ten compo
     'Database',
     'Queue',
   ];
+  await showWholePalette(page);
   for (const name of added) await paletteItem(page, name).click();
   await expect(page.locator('.de-title')).toHaveCount(10);
   await expect(page.getByRole('region', { name: 'Settings of the selection' })).toBeVisible();

@@ -17,6 +17,7 @@ async function chooseFromMenu(page: Page, name: string): Promise<void> {
 async function predict(page: Page, fault: string, invariant: string): Promise<void> {
   await page.getByRole('radio', { name: fault }).check();
   await page.getByRole('radio', { name: invariant }).check();
+  await expect(button(page, 'Run it with this fault')).toBeInViewport({ ratio: 0.99 });
   await button(page, 'Run it with this fault').click();
 }
 
@@ -95,7 +96,7 @@ test('an incident hides its cause until the diagnosis, which opens the editor in
   expect(await axeViolations(page)).toEqual([]);
   const other = await context.newPage();
   await other.goto(page.url());
-  await button(other, 'Check the diagnosis').waitFor();
+  await expect(button(other, 'Check the diagnosis')).toBeInViewport({ ratio: 0.99 });
 
   await diagnose(component, Object.keys(causes).find((id) => id !== cause) ?? '');
   await expect(outcome(page)).toContainText('the right component, but not the mechanism');

@@ -11,6 +11,10 @@ export const connection = (page: Page, from: string, to: string): Locator =>
 export const paletteItem = (page: Page, name: string): Locator =>
   page.getByRole('button', { name: `Add ${name}`, exact: true });
 
+/** Shows the components that the current stage does not need. */
+export const showWholePalette = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'Show all', exact: true }).click();
+
 /** Chooses a tab of the side panel, or the view `Diagram` or `Code`. */
 export const showTab = (page: Page, name: string): Promise<void> =>
   page.getByRole('tab', { name, exact: true }).click();

@@ -23,6 +23,7 @@ import { outcomeOf, outcomeWithoutResults } from './outcome.ts';
 import type { ChallengePage } from './page-data.ts';
 import { ResultsPanel } from './results-panel.tsx';
 import { SolutionPanel } from './solution-panel.tsx';
+import { foldedControls } from './stage-controls.ts';
 import { useCodeMarks } from './use-code-marks.ts';
 import { useDesignFiles } from './use-design-files.tsx';
 import { useOpenTest } from './use-open-test.ts';
@@ -190,7 +191,11 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
         historyKey={reference?.name ?? (saved.code ? 'saved design' : 'loading design')}
         history={saved.history}
         effective={effective}
-        restriction={{ ...restrictionOf(challenge, sheet), ...(page.isCodeOnly && { palette: [] }) }}
+        restriction={{
+          ...restrictionOf(challenge, sheet),
+          folded: foldedControls(challenge, sheet.parts, passed),
+          ...(page.isCodeOnly && { palette: [] }),
+        }}
         code={code}
         run={run}
         isOwn={(component) => own.running.some((kata) => appliesTo(kata, component))}

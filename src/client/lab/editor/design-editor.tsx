@@ -186,6 +186,7 @@ export function DesignEditor(props: DesignEditorProps) {
           <Palette
             disabled={!paper || props.isLoading === true}
             items={[...palette, 'note']}
+            folded={editing.restriction.folded.components}
             onAdd={(item, isByPointer) => {
               // The next key, such as Delete or F2, is meant for the new component.
               if (isByPointer) paper?.focus();

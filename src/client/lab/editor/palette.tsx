@@ -16,6 +16,8 @@ type Item = PaletteItem | 'note';
 
 interface PaletteProps {
   items: readonly Item[];
+  /** The IDs of the items that are shown only on request. */
+  folded: readonly string[];
   disabled: boolean;
   onAdd: (item: Item, isByPointer: boolean) => void;
   /** Called while an item is dragged, and with undefined when the drag ends. */
@@ -28,7 +30,7 @@ const iconOf = (item: Item): string => (item === 'note' ? actionIcons.note : kin
 const isUsedUp = (item: Item): boolean => item !== 'note' && item.isUsedUp === true;
 
 /** The components that can be added. It uses pointer events, because touch screens lack HTML drag and drop. */
-export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps) {
+export function Palette({ items, folded, disabled, onAdd, onDrag, onDrop }: PaletteProps) {
   const press = useRef<ClientPoint & { isDrag: boolean }>();
   const [dragged, setDragged] = useState<ClientPoint & { item: Item }>();
   const endDrag = (): void => {
@@ -37,9 +39,11 @@ export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps
     onDrag(undefined);
   };
   const wasDrag = useRef(false);
+  const [showsAll, setShowsAll] = useState(false);
+  const mainItems = items.filter((item) => item === 'note' || !folded.includes(item.id ?? item.kind));
   return (
     <div class="de-palette" role="group" aria-label="Add a component">
-      {items.map((item) => (
+      {(showsAll ? items : mainItems).map((item) => (
         <button
           key={nameOf(item)}
           type="button"
@@ -76,6 +80,16 @@ export function Palette({ items, disabled, onAdd, onDrag, onDrop }: PaletteProps
           {nameOf(item)}
         </button>
       ))}
+      {mainItems.length < items.length && (
+        <button
+          type="button"
+          class="de-palette-toggle"
+          aria-disabled={disabled}
+          onClick={() => setShowsAll(!showsAll)}
+        >
+          {showsAll ? 'Show fewer' : 'Show all'}
+        </button>
+      )}
       {dragged && (
         <div class="de-dragged" style={{ left: dragged.clientX, top: dragged.clientY }} aria-hidden="true">
           <Icon path={iconOf(dragged.item)} />

@@ -16,9 +16,16 @@ export interface PaletteItem {
 export type SettingRule =
   boolean | { choices: readonly (string | number | boolean)[] } | { min: number; max: number };
 
+/** What is allowed, but shown only on request: the IDs of palette items, and the names of components' settings. */
+export interface Folded {
+  components: readonly string[];
+  settings: readonly string[];
+}
+
 /** Limits what the learner can change. An omitted field allows everything. */
 export interface Restriction {
   palette?: readonly PaletteItem[];
+  folded?: Folded;
   /** A fixed component cannot be removed or renamed. */
   isFixed?: (id: string) => boolean;
   setting?: (id: string, name: string) => SettingRule;

@@ -31,6 +31,7 @@ export function useEditing(props: DesignEditorProps, { positions, onSelect }: Vi
   const wiring = code ?? usualWiring;
   const { connect } = wiring;
   const restriction: Editing['restriction'] = {
+    folded: limits?.folded ?? { components: [], settings: [] },
     isFixed: (id) => !isEditable || (limits?.isFixed?.(id) ?? false),
     setting: (...where) => isEditable && (limits?.setting?.(...where) ?? true),
     callSetting: (...where) => isEditable && (limits?.callSetting?.(...where) ?? true),

@@ -89,9 +89,11 @@ function DiagnosisForm({ incident, design, onAnswer, onRepair }: DiagnosisFormPr
           )}
         </Outcome>
       ) : (
-        <button type="submit" class="button button-main">
-          Check the diagnosis
-        </button>
+        <div class="investigation-submit">
+          <button type="submit" class="button button-main">
+            Check the diagnosis
+          </button>
+        </div>
       )}
     </form>
   );

@@ -104,10 +104,13 @@ interface OutcomeProps {
   children: ComponentChildren;
 }
 
-/** What an answer has led to. It takes the focus when it appears, which also scrolls to it. */
+/** What an answer has led to. It takes the focus when it appears, and scrolls into view with its buttons. */
 export function Outcome({ title, isRight, children }: OutcomeProps) {
   const section = useRef<HTMLElement>(null);
-  useLayoutEffect(() => section.current?.focus(), []);
+  useLayoutEffect(() => {
+    section.current?.focus();
+    section.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   return (
     <section
       ref={section}

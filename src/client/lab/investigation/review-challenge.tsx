@@ -140,9 +140,11 @@ function PredictionForm({ page, survey, pauseMs, onAnswer, onRepair }: Predictio
         chosen={invariant}
         onChoose={setInvariant}
       />
-      <button type="submit" class="button button-main">
-        Run it with this fault
-      </button>
+      <div class="investigation-submit">
+        <button type="submit" class="button button-main">
+          Run it with this fault
+        </button>
+      </div>
     </form>
   );
 }

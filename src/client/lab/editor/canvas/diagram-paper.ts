@@ -1,14 +1,13 @@
 /** The entry to JointJS, which is large: only `canvas.tsx` imports this module, and lazily. */
 import { dia, g, V } from '@joint/core';
-import type { Point, Size } from '../../diagram/graph-layout.ts';
 import { keyOf, toggled, type Selection, type DropTarget } from '../selection.ts';
 import { isNote } from '../sheet/notes.ts';
 import type { Position } from '../sheet/sheet-link.ts';
-import type { Drawing, DrawnConnection } from './drawing.ts';
+import type { Drawing } from './drawing.ts';
 import { exportSvg } from './export-svg.ts';
-import { aligned, firstClear, labelSize } from './placement.ts';
+import { placeLabels } from './place-labels.ts';
+import { aligned } from './placement.ts';
 import {
-  arrowLabels,
   boxAttributes,
   createArrow,
   createBox,
@@ -65,6 +64,8 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
     clickThreshold: 4,
     moveThreshold: 2,
     preventContextMenu: false,
+    // Labels are above all arrows, so that none is struck through.
+    labelsLayer: true,
     linkPinning: false,
     interactive: () => ({ linkMove: false, labelMove: false, elementMove: shown?.[0].isEditable ?? false }),
     defaultLink: () => createArrow(),
@@ -75,6 +76,8 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
     validateConnection: (from, _magnet, to) => from !== to && to.model.get('type') === 'component',
   });
   host.append(paper.el);
+  // The accessible name of an arrow has the text of its label.
+  paper.getLayerView(dia.Paper.Layers.LABELS).el.setAttribute('aria-hidden', 'true');
   const lifetime = new AbortController();
   const group = (): readonly string[] => shown?.[2] ?? [];
   const selectedKeys = (): readonly string[] => (shown?.[1] ? [keyOf(shown[1])] : group());
@@ -83,43 +86,18 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
   /** Whether a pointer is down on a component. A result that arrives then must not move anything. */
   let isDragging = false;
 
-  /** Puts a label on its arrow or, if it would cover something that is `taken` everywhere, beside it. */
-  const placeLabel = (arrow: dia.Link, connection: DrawnConnection, taken: (Point & Size)[]): void => {
-    const view = viewOf(arrow);
-    const size = labelSize(connection.lines);
-    const wanted = connection.labelAt ? view.getClosestPointRatio(connection.labelAt) : 0.5;
-    const dx = size.width / 2 + 8;
-    const dy = size.height / 2 + 36;
-    const offsets = [
-      { x: 0, y: 0 },
-      { x: dx, y: 0 },
-      { x: -dx, y: 0 },
-      { x: 0, y: -dy },
-      { x: 0, y: dy },
-    ];
-    const spots = offsets.flatMap((offset) =>
-      [wanted, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map((distance) => {
-        const { x, y } = view.getPointAtRatio(distance);
-        return { x: x + offset.x, y: y + offset.y, position: { distance, offset } };
-      }),
-    );
-    const spot = firstClear(spots, size, taken);
-    if (spot) taken.push({ ...spot, ...size });
-    arrow.labels(arrowLabels(connection, spot?.position ?? { distance: wanted }));
-  };
-
   const show: DiagramPaper['show'] = (...next) => {
     if (shown?.[0].isPlacedByHand && next[0].isPlacedByHand) viewport.hold();
     shown = next;
     if (isDragging) return;
     const { components, connections, notes, flow } = next[0];
-    const taken = [...components, ...notes];
-    const keys = [...taken, ...connections].map(keyOf);
+    const boxes = [...components, ...notes];
+    const keys = [...boxes, ...connections].map(keyOf);
     const hadFocus = host.contains(document.activeElement);
-    const added = taken.find(({ id }) => group().includes(id) && !graph.getCell(id));
+    const added = boxes.find(({ id }) => group().includes(id) && !graph.getCell(id));
     graph.set('flow', flow);
     graph.removeCells(graph.getCells().filter(({ id }) => !keys.includes(String(id))));
-    for (const drawn of taken) {
+    for (const drawn of boxes) {
       const { id, x, y, width, height } = drawn;
       const box = (graph.getCell(id) as dia.Element | undefined) ?? (isNote(id) ? createNote : createBox)(id);
       box.set({
@@ -137,8 +115,8 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
       arrow.set({ selection: { id, to }, source: { id }, target: { id: to }, vertices: route });
       arrow.attr('root', { role: 'button', 'aria-label': description, 'data-conditional': isConditional });
       if (!graph.getCell(key)) arrow.addTo(graph);
-      placeLabel(arrow, connection, taken);
     }
+    placeLabels(paper, next[0]);
     const selected = selectedKeys();
     for (const cell of graph.getCells())
       cell.attr('root', {

@@ -1,4 +1,5 @@
 import type { dia } from '@joint/core';
+import { drawnArea } from './viewport.ts';
 
 const copiedStyles = `fill fill-opacity stroke stroke-width stroke-dasharray stroke-linecap stroke-linejoin
   font-family font-size font-style font-weight text-anchor`.split(/\s+/);
@@ -6,7 +7,7 @@ const editingAids = '.de-ring, .de-handle, .de-plus, .de-hit, [display="none"], 
 
 /** The diagram as an SVG file that needs no style sheet, in the current theme and without the selection. */
 export function exportSvg(paper: dia.Paper, title: string): string {
-  const { x, y, width, height } = paper.getContentArea().inflate(20).round();
+  const { x, y, width, height } = drawnArea(paper).inflate(20).round();
   const copy = paper.svg.cloneNode(true) as SVGSVGElement;
   const originals = paper.svg.querySelectorAll('*');
   paper.el.classList.add('is-exporting');

@@ -1,7 +1,7 @@
 import { dia, type anchors, type connectors } from '@joint/core';
 import { hasCores, isProxy, kinds } from '../../../../lab/model/kinds.ts';
 import { kindIcons } from '../icons.ts';
-import type { DrawnComponent, DrawnConnection, DrawnNote } from './drawing.ts';
+import type { DrawnComponent, DrawnNote } from './drawing.ts';
 import { labelSize, lineHeight, type Flow } from './placement.ts';
 
 const part = (tagName: string, name: string): dia.MarkupNodeJSON => ({
@@ -119,8 +119,7 @@ export const createArrow = (id?: string): dia.Link =>
   });
 
 /** A call's number and rate are darker than its settings. */
-export function arrowLabels({ lines }: DrawnConnection, position: dia.Link.LabelPosition): dia.Link.Label[] {
-  if (lines.length === 0) return [];
+export function arrowLabels(lines: readonly string[], position: dia.Link.LabelPosition): dia.Link.Label[] {
   const { width, height } = labelSize(lines);
   const texts = lines.map((line, index) => {
     const [head = ''] = /^(\(\d+\) ?)?(.+\/s)?/.exec(line) ?? [];

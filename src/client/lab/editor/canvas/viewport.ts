@@ -1,4 +1,4 @@
-import type { dia, g } from '@joint/core';
+import { g, type dia } from '@joint/core';
 
 const minScale = 0.2;
 const maxScale = 2.5;
@@ -24,8 +24,10 @@ export interface Viewport {
 }
 
 /** With the labels, which the model does not measure. */
-const contentOf = (paper: dia.Paper): g.Rect | undefined =>
-  paper.model.getBBox()?.union(paper.getContentArea());
+const contentOf = (paper: dia.Paper): g.Rect | undefined => paper.model.getBBox()?.union(drawnArea(paper));
+
+/** The area of all that is drawn. JointJS's content area leaves out the layer of labels. */
+export const drawnArea = (paper: dia.Paper): g.Rect => new g.Rect(paper.layers.getBBox());
 
 /** The translation along one axis that centres `wanted`, without showing empty space beyond the diagram. */
 function offset(wanted: number, start: number, length: number, roomPx: number): number {

@@ -13,6 +13,8 @@ interface SettingFieldsProps {
   settings: readonly Setting[];
   /** The names of those to show first. */
   main: readonly string[];
+  /** The names of those to fold in any case, unless they have been changed. */
+  deferred?: readonly string[];
   /** With defaults, and as written. */
   values: object;
   written: Written | undefined;
@@ -26,6 +28,7 @@ interface SettingFieldsProps {
 export function SettingFields({
   settings,
   main,
+  deferred = [],
   values,
   written,
   rule = () => true,
@@ -40,7 +43,8 @@ export function SettingFields({
     // In a design that is only shown, what its author chose.
     if (editable.length === 0) return changed;
     const isFew = editable.length < names.length && editable.length <= fewSettings;
-    const wanted = new Set([...main, ...(isFew ? editable : []), ...changed]);
+    const usual = [...main, ...(isFew ? editable : [])];
+    const wanted = new Set([...usual.filter((name) => !deferred.includes(name)), ...changed]);
     return [...wanted].filter((name) => editable.includes(name));
   });
   const valueOf = (name: string): SettingValue => (values as Record<string, SettingValue>)[name];

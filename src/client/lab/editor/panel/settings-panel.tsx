@@ -86,6 +86,7 @@ function ComponentFields({ editing, id, component }: { editing: Editing; id: str
           ({ name }) => code?.isShown(id, name) ?? !replaced.includes(name),
         )}
         main={mainSettings[component.kind]}
+        deferred={restriction.folded.settings}
         values={component}
         written={sheet.parts[id]}
         rule={(name) => restriction.setting(id, name)}

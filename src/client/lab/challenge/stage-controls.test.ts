@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import type { Challenge, Parts } from '../../../lab/challenge/schema.ts';
+import { loadChallenge } from '../../../loaders/challenges/challenges.ts';
+import { foldedControls } from './stage-controls.ts';
+
+const { challenge: pastebin } = await loadChallenge('pastebin');
+
+function shown(challenge: Challenge, passed: number, parts: Parts = {}): string[] {
+  const { components } = foldedControls(challenge, parts, passed);
+  return Object.keys(challenge.components).filter((id) => id !== 'users' && !components.includes(id));
+}
+
+function withStages(...tasks: [about: string, scenario: string][]): Challenge {
+  const stages = tasks.map(([about, id]) => ({ id, title: id, about, scenarios: [id] }));
+  return { ...pastebin, handlers: { ...pastebin.handlers, stages } } as Challenge;
+}
+
+test('the controls grow with the stages', () => {
+  expect(shown(pastebin, 0)).toEqual(['api', 'db']);
+  expect(foldedControls(pastebin, {}, 0).settings).toContain('shards');
+  expect(shown(pastebin, 1)).toEqual(['api', 'db', 'cache', 'queue', 'objects', 'balancer', 'cdn']);
+  expect(foldedControls(pastebin, {}, 1).settings).toEqual(['zones']);
+  expect(foldedControls(pastebin, {}, 2)).toEqual({ components: [], settings: [] });
+});
+
+test('a component that the design has is shown', () => {
+  expect(shown(pastebin, 0, { 'cache-2': {} })).toEqual(['api', 'db', 'cache']);
+});
+
+test('a stage shows what it names, but not what a later one names', () => {
+  const challenge = withStages(['Add an object store.', 'launch'], ['Add a CDN.', 'normal']);
+  expect(shown(challenge, 0)).toEqual(['api', 'db', 'objects']);
+});
+
+test('nothing is folded in the last stage, or without stages', () => {
+  const { handlers: _, ...withoutStages } = pastebin;
+  for (const challenge of [withStages(['Scale it.', 'normal']), withoutStages])
+    expect(foldedControls(challenge, {}, 0)).toEqual({ components: [], settings: [] });
+});
