@@ -76,7 +76,7 @@ test('the photo-sharing design is built in at most 20 actions, then shared and e
         ?.textContent,
     file,
   );
-  expect(text).toMatch(/^My design.*on\smiss.*Load\sbalancer/s);
+  expect(text).toMatch(/^My design.*Load\sbalancer.*on\smiss/s);
   expect(file).not.toMatch(/var\(|de-handle/);
 });
 

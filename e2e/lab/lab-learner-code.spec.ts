@@ -2,7 +2,8 @@ import { expect, test, type Page } from '@playwright/test';
 import type { Files } from '../../src/domain/files.ts';
 import { encodeSheet } from '../../src/client/lab/editor/sheet/sheet-link.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
-import { openEditor, showTab } from '../support/design-editor.ts';
+import { openDesignFile, testList } from '../support/challenge-page.ts';
+import { component, openEditor, showTab } from '../support/design-editor.ts';
 import { putRecords } from '../support/stored-data.ts';
 
 const cachedDesign = '/lessons/designs/url-shortener/#w-url-shortener=load=10,step=2';
@@ -129,4 +130,25 @@ test.describe('without a service worker', () => {
       await expect(page.locator(narration)).toContainText('The objective is met.', longTimeout);
     }
   });
+});
+
+test('an overload shows its demand with the learner’s cache, and that the remedy exceeds the budget', async ({
+  page,
+}) => {
+  const { kata } = await loadKata(`${katasDir}/lru-cache`);
+  await markPassed(page, 'lru-cache');
+  await openEditor(page, '/challenges/url-shortener/');
+  await openDesignFile(page, {
+    visitors: { calls: [{ to: 'balancer' }] },
+    balancer: { calls: [{ to: 'app' }] },
+    app: { instances: 12, calls: [{ to: 'cache' }, { to: 'links' }] },
+    cache: {},
+    links: {},
+  });
+  await showTab(page, 'Results');
+  await page.getByRole('button', { name: kata.title, exact: true }).click();
+  await expect(component(page, 'Cache')).toHaveAccessibleName(/your code/);
+  const report = testList(page).locator('[aria-busy=false]');
+  await expect(report).toContainText(/needs [\d.]+ times the CPU/, longTimeout);
+  await expect(report).toContainText('over the budget');
 });

@@ -32,9 +32,12 @@ export function foldedControls(challenge: Challenge, parts: Parts, passed: numbe
   const later = passed < scaleStage ? [forScale, forFailures] : [forFailures];
   const tasks = stages.slice(0, passed + 1).map(({ about }) => about.toLowerCase());
   const components = Object.entries(challenge.components).filter(([id, rules]) => {
+    const count = countOf(challenge, parts, id);
+    // The starting design usually has its third parties already.
+    if (rules.kind === 'external') return count >= rules.max;
     const isForLater = later.some(({ kinds }) => kinds.includes(rules.kind));
     const isNamed = tasks.some((task) => task.includes(titleOf(rules).toLowerCase()));
-    return isForLater && !isNamed && countOf(challenge, parts, id) === 0;
+    return isForLater && !isNamed && count === 0;
   });
   return { components: components.map(([id]) => id), settings: later.flatMap(({ settings }) => settings) };
 }

@@ -101,8 +101,8 @@ function PredictionForm({ page, survey, pauseMs, onAnswer, onRepair }: Predictio
     <form class="investigation-main" onSubmit={play}>
       <h2>Break it</h2>
       <p>
-        <strong>{story.title}.</strong> This is what happens if nothing goes wrong. Select a call, and make it
-        go wrong.
+        <strong>{story.title}.</strong> This is what happens if nothing goes wrong. Select a call, and then
+        choose below the trace what goes wrong.
       </p>
       <Steps story={story} position={position} onMove={setPosition} />
       <label class="investigation-call">

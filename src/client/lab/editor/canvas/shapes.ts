@@ -45,8 +45,8 @@ export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.S
   // From top to bottom, the space below a box belongs to the labels.
   const cx = width;
   const cy = flow === 'LR' ? height / 2 : 17;
-  // The badge stays clear of the arrows.
-  const badgeX = flow === 'LR' ? width - badgeWidth - 4 : width / 2 + 30;
+  // The badge stays clear of the arrows and of the next box.
+  const badgeX = flow === 'LR' ? width - badgeWidth - 4 : width / 2 + 6;
   // The note is on the lower border, which the layout keeps clear of labels and other boxes.
   const tagWidth = labelSize([component.note]).width + 8;
   return {

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { Button } from '../../../../figures/parts/button.tsx';
 import { Scrubber } from '../../../../figures/parts/scrubber.tsx';
 import type { Challenge } from '../../../../lab/challenge/schema.ts';
@@ -35,7 +35,10 @@ export function StoryPanel(props: StoryPanelProps) {
   const clamp = (index: number): number => Math.min(steps.length - 1, Math.max(0, index));
   // The list and the slider announce their own steps.
   const [announcement, announce] = useState('');
+  const section = useRef<HTMLElement>(null);
   const moveByButton = (index: number): void => {
+    // The controls stay in view, where they may cover the end of the list.
+    section.current?.querySelector('ol')?.scrollIntoView({ block: 'nearest' });
     onMove(clamp(index));
     announce(describe(clamp(index)));
   };
@@ -48,7 +51,7 @@ export function StoryPanel(props: StoryPanelProps) {
   );
 
   return (
-    <section class="story">
+    <section ref={section} class="story">
       {!cause?.isClue && causeLine}
       <p class="story-title">
         {cause && violation && <b>Symptom: </b>}
