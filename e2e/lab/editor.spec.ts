@@ -221,7 +221,7 @@ test.describe('on a phone', () => {
     await setField(page, 'instances', '2');
     await expect(component(page, 'Service')).toBeInViewport({ ratio: 0.9 });
     await expect(verdict(page)).toBeInViewport({ ratio: 0.9 });
-    const label = connection(page, 'Service', 'Database').locator('.de-rate');
+    const label = page.locator('.de-rate').last();
     expect(
       await label.evaluate((text: SVGTextElement) => 14 * (text.getScreenCTM()?.a ?? 0)),
     ).toBeGreaterThan(11);
