@@ -10,6 +10,7 @@ counter-row:
   swallow context.db.outbox.query in queue: The job runs again a second later.
   do not await Promise.allSettled of deliver in queue: An entry stays in the outbox until its push has succeeded.
   swallow deliver in queue: An entry stays in the outbox until its push has succeeded.
+  expire tx.chats.insert after a day in createChat: A missing counter counts as 0, and the first message replaces the row and its TTL.
 append-to-log:
   drop option consistency from db.messages.query in lastSeq: A stale number is taken already, so the insert fails and the loop tries again.
   do not await db.messages.update in push: A message that is not marked is pushed again.
@@ -32,3 +33,4 @@ latest-push:
   swallow deliver in queue: An entry stays in the outbox until its push has succeeded.
   skip db.outbox.delete in deliver: The latest message of each chat is then pushed again and again, which devices ignore.
   limit context.db.outbox.query to 1000 in queue: Pushed entries are deleted, so the next run of the job gets the rest.
+  expire tx.chats.insert after a day in createChat: A missing counter counts as 0, and the first message replaces the row and its TTL.

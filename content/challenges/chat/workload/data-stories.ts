@@ -49,7 +49,7 @@ export function dataStories(world: World<Api>, phones: Phones): Record<string, S
     },
     'Ten members write at once': {
       setup: () => create(crowd),
-      play: () => atOnce(maxMembers, (index) => say(crowd, index + 1)),
+      play: () => atOnce(maxMembers, (index) => inTurn(3, () => say(crowd, index + 1))),
     },
     'A burst of read receipts arrives': {
       setup: () => startWith(12),
@@ -70,6 +70,7 @@ export function dataStories(world: World<Api>, phones: Phones): Record<string, S
           await create(chat);
           await inTurn(index + 1, () => say(chat, user));
           await say(chat, 99);
+          for (const draft of draftsOf(chat)) await send(chat, draft);
         }
         const chat = newChat(2 ** 32 + 1, [1, 12, 2 ** 32 + 1]);
         const clientIds = [...lookAlikeIds.flat(), '23', '3', 'a:b', 'a:c', `${longId}1`, `${longId}2`];

@@ -151,15 +151,20 @@ export function dataStories(world: World<Api>, users: Users): Record<string, Sto
         });
         await checkAllPairsAfter(400 * dayMs);
       },
-      play: () =>
-        world.withBusyWorkers(500, async () => {
+      async play() {
+        // If a job repeats finished work, it has occupied the workers by now.
+        await world.sleep(10_000);
+        await world.withBusyWorkers(500, async () => {
           await befriend(1, 2);
           await unfriend(1, 2);
           await befriend(1, 2);
           await unfriend(1, 5);
           await befriend(1, 4);
           await unfriend(1, 3);
-        }),
+        });
+        await world.sleep(staleMs + 10);
+        await readList(1);
+      },
     },
     'Twelve users add the same friend at once': {
       play: () => atOnce(12, (index) => befriend(index + 2, 1)),

@@ -5,6 +5,7 @@ import {
   crossDeadline,
   dayMs,
   hourMs,
+  inTurn,
   isArithmeticSequence,
   isCollisionLikely,
   longHistory,
@@ -126,6 +127,8 @@ export function createStories(world: World<Api>, visitors: Visitors): Record<str
       },
     },
     'Pastes expire at once': {
+      // In `play` a request may fail, but here it must succeed.
+      setup: () => inTurn(2, (ttlMs) => create(ttlMs, 'A code')),
       async play() {
         for (const ttlMs of [0, 1, 999]) await view(await create(ttlMs, 'A code'));
         for (const paste of pastes) await viewExpired(paste);

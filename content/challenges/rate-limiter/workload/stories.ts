@@ -61,6 +61,15 @@ export function requestStories(world: World<Api>, { request }: Callers): Record<
         await inTurn(2 * extraRequests, script);
       },
     },
+    'New accounts begin with a burst': {
+      play: () =>
+        inTurn(8, async (index) => {
+          const send = (): Promise<void> => request(`new-script-${index}`);
+          await atOnce(25, send);
+          await inTurn(requestsPerSecond, send);
+          await world.sleep(130);
+        }),
+    },
     'Many accounts, some with similar names, are busy in the same second': {
       async setup() {
         const useLimit = (name: string): Promise<void> => inTurn(requestsPerSecond, () => request(name));
