@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 45
 concepts: [data modelling, idempotency, secondary index, precomputation, hot key, batching]
 lessons: [designs/leaderboard, designs/trending]
-version: 2
+version: 3
 
 budget: 1500
 bestCost: 658

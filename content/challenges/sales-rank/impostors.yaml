@@ -121,3 +121,27 @@ short-memory:
   handlers:
     - replace: tx.sales.insert({ category, saleId })
       with: 'tx.sales.insert({ category, saleId }, { ttlMs: 60_000 })'
+
+lower-case-ids:
+  belief: Two IDs never differ only in case.
+  scenario: every-fault
+  rule: none-missing
+  from: sharded-counters
+  handlers:
+    - { replace: 'insert({ category, saleId })', with: 'insert({ category, saleId: saleId.toLowerCase() })' }
+
+flag-cleared-last:
+  belief: No sale arrives between the job’s query and the moment when it clears the category’s flag.
+  scenario: every-fault
+  from: sharded-counters
+  handlers:
+    - replace: if (isNew) await
+      with: |-
+        await tx.lists.put({ category: `changed ${category}`, top: [] });
+              if (isNew) await
+    - replace: const totals =
+      with: |-
+        const flag = { category: `changed ${category}` };
+              if (!(await db.lists.get(flag))) continue;
+              const totals =
+    - { replace: '.slice(0, 10) });', with: '.slice(0, 10) }); await db.lists.delete(flag);' }
