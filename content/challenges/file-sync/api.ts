@@ -34,6 +34,9 @@ export interface Api {
   changes(input: { folder: string; after: number }): Promise<{ changes: Version[]; cursor: number }>;
   /** A URL from `objects.downloadUrl` for a stored chunk, even before its commit. For any other chunk, it may be null. */
   locate(input: { folder: string; hash: string }): Promise<string | null>;
-  /** Deletes the folder's unused chunks. A scheduler calls it from time to time, and two calls can overlap. */
+  /**
+   * Deletes the folder's unused chunks, of which there are at most 1,000. A scheduler calls it from time to time, and
+   * two calls can overlap.
+   */
   collect(input: { folder: string }): Promise<void>;
 }

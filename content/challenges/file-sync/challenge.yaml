@@ -7,7 +7,7 @@ lessons: [designs/file-sync]
 version: 2
 
 budget: 1800
-bestCost: 858
+bestCost: 612
 prices: { queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0, readsPerMillion: 0.04, writesPerMillion: 0.5 }
 seconds: 3
 objective: { p99Ms: 1000, errors: 0.02 }

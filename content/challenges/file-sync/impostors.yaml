@@ -116,3 +116,12 @@ new-key-for-each-request:
   from: reference-counts
   handlers:
     - { replace: 'chunk?.key ?? ', with: '' }
+
+trash-is-never-emptied:
+  belief: A repeated delete is harmless, so the collector can read one page of its trash and leave the rows there.
+  scenario: every-fault
+  rule: collected
+  from: reference-counts
+  handlers:
+    - { replace: 'db.trash.query({ folder })', with: 'db.trash.query({ folder }, { limit: 1_000 })' }
+    - { replace: 'await db.trash.delete({ folder, key });', with: '' }

@@ -46,3 +46,10 @@ reference-counts:
           partitionKey: [folder]
           sortKey: [hash]
         trash: { columns: { folder: string, key: string }, partitionKey: [folder], sortKey: [key] }
+
+two-shards:
+  title: Reference counts, with no spare capacity
+  about: The second design on two shards. It meets the objectives at today’s traffic.
+  from: reference-counts
+  tight: true
+  parts: { db: { shards: 2 } }

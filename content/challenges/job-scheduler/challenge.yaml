@@ -7,7 +7,7 @@ lessons: [designs/job-scheduler]
 version: 2
 
 budget: 1400
-bestCost: 658
+bestCost: 336
 prices: { externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 4
 objective: { p99Ms: 800, errors: 0.01 }

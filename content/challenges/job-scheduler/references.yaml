@@ -49,3 +49,15 @@ timers:
               result: string?,
             }
           partitionKey: [job]
+
+timers-on-one-shard:
+  title: Delayed messages, with no spare capacity
+  about: Without indexes or polling, one shard is just enough. There is one server, and the queue has one worker.
+  from: timers
+  tight: true
+  parts:
+    clients: { calls: [{ to: api }] }
+    balancer: null
+    api: { instances: 1 }
+    queue: { workers: 1 }
+    db: { shards: 1 }

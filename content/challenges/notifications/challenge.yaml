@@ -7,7 +7,7 @@ lessons: [designs/notifications]
 version: 2
 
 budget: 1100
-bestCost: 393
+bestCost: 213
 prices: { externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 12
 objective: { p99Ms: 500, errors: 0.01, queuedMs: 15000 }

@@ -38,3 +38,29 @@ outbox-and-relay:
           sortKey: [key]
           indexes: [{ columns: [dueAt] }]
         preferences: { columns: { user: number, optOuts: json }, partitionKey: [user] }
+
+codes-from-the-service:
+  title: One queue, and codes straight from the service
+  about: Every notification is published to one queue, whose only worker sends four at a time. The service also sends each login code itself, so its message only matters if that attempt fails.
+  from: two-queues
+  tight: true
+  parts:
+    api: { calls: [{ to: db }, { to: queue }, { to: provider, timeoutMs: 300 }] }
+    queue: { workers: 1, batch: 4 }
+    queue-2: null
+  handlers:
+    - replace: for (const notification of notifications) await deliver(notification, context);
+      with: await Promise.all(notifications.map((notification) => deliver(notification, context)));
+    - replace: |-
+        const queue = notification.topic === 'login' ? context.queue : context.queue2;
+            await queue.publish(notification);
+      with: |-
+        const isUrgent = notification.topic === 'login';
+            // The delay lets the service finish first, so that the worker finds the outcome and saves the quota.
+            await context.queue.publish(notification, { delayMs: isUrgent ? 300 : 0 });
+            if (isUrgent) await deliver(notification, context).catch(() => undefined);
+    - replace: |-
+        // The urgent and the bulk queue run the same code, on separate workers.
+          queue: work,
+          queue2: work,
+      with: 'queue: work,'

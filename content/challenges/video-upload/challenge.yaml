@@ -7,7 +7,7 @@ lessons: [designs/video]
 version: 3
 
 budget: 2600
-bestCost: 1133
+bestCost: 804
 prices:
   egressPerGb: 0.0003
   cdnPerGb: 0.00003

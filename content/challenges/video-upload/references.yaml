@@ -60,3 +60,10 @@ task-per-rendition:
           columns: { channel: string, createdAt: number, id: string, title: string }
           partitionKey: [channel]
           sortKey: [createdAt, id]
+
+three-workers:
+  title: One table, with no spare capacity
+  about: The first design with three workers and a smaller database. The workers barely keep up with the uploads.
+  from: one-table
+  tight: true
+  parts: { db: { cores: 2 }, queue: { workers: 3 } }

@@ -184,6 +184,15 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
         await saveFile(home, 'copy', home.current.get('video')?.input.hashes ?? []);
       },
     },
+    'Garbage is collected month after month': {
+      async setup() {
+        await inTurn(3, async () => {
+          await inTurn(12, () => upload(home, newChunks(maxChunks)));
+          await inTurn(3, () => world.skip(10 * dayMs).then(collectHome));
+        });
+        await upload(home, [...newChunks(maxChunks - 1), 'z-draft']);
+      },
+    },
     'A file has over a thousand versions': {
       async setup() {
         await saveFile(home, 'plan', ['logo']);

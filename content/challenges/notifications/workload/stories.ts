@@ -134,7 +134,11 @@ export function raceStories(world: World<Api>, clients: Clients): Record<string,
         await world.skip(dayMs);
         for (const tracked of earlier) await readStatus(tracked);
         await optOut(ana, 'offers');
+        await world.skip(dayMs);
+        await notify(compose(ana, 'offers'));
         await world.skip(366 * dayMs);
+        // A repeat could restore a status that has been lost.
+        for (const tracked of notifications.values()) await readStatus(tracked);
       },
       play: () =>
         world.race(async () => {
