@@ -1,4 +1,7 @@
-/** The caller creates the IDs of payments and refunds, and no two of them are equal. `cents` is a positive integer. */
+/**
+ * The caller creates the IDs of payments and refunds, and no two of them are equal. All IDs are case-sensitive, and
+ * consist of letters, digits and hyphens. `cents` is a positive integer.
+ */
 export interface Payment {
   seller: string;
   payment: string;

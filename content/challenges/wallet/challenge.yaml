@@ -4,10 +4,10 @@ difficulty: hard
 minutes: 45
 concepts: [double-entry ledger, webhooks, state machines, idempotency keys, hot accounts]
 lessons: [designs/payments]
-version: 1
+version: 2
 
 budget: 1800
-bestCost: 552
+bestCost: 382
 prices: { externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 4
 objective: { p99Ms: 1000, errors: 0.01 }
@@ -21,7 +21,7 @@ handlers:
     posted-once: Each movement of money has exactly one journal entry, which is never changed or removed.
     balances: A seller’s balances always sum to zero, and equal the sum of the journal entries within the time limit.
     refund-limit: A refund is accepted if and only if its payment has succeeded, is not disputed and has enough left. An accepted refund stays accepted.
-    answered: A request or a webhook that keeps being repeated is answered within 30 attempts.
+    answered: A request or a webhook that keeps being repeated is answered within 30 attempts. A read fails only during a fault or an overload.
   stages:
     - id: correct
       title: Make it correct

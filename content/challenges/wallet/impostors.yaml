@@ -127,3 +127,43 @@ failed-payment-charged-again:
   handlers:
     - replace: 'facts.length > 0'
       with: "facts.some(({ type }) => type === 'succeeded')"
+
+one-instance:
+  belief: Callers repeat their requests, so one server is enough.
+  scenario: crashes
+  from: facts-and-totals
+  parts:
+    api: { instances: 1 }
+
+zero-fee-is-missing:
+  belief: An entry with a fee of 0 is incomplete.
+  scenario: every-fault
+  rule: balances
+  from: facts-and-totals
+  handlers:
+    - { replace: isNew && entry, with: isNew && entry && entry.fees !== 0 }
+
+facts-expire:
+  belief: Nothing happens to a payment after 90 days.
+  scenario: every-fault
+  from: facts-and-totals
+  handlers:
+    - { replace: tx.facts.insert(fact), with: 'tx.facts.insert(fact, { ttlMs: 90 * 86_400_000 })' }
+
+open-refunds-expire:
+  belief: The outcome of a refund arrives within an hour.
+  scenario: every-fault
+  from: ledger-rows
+  handlers:
+    - replace: "tx.withdrawals.put({ ...input, status: 'pending' }"
+      with: "tx.withdrawals.put({ ...input, status: 'pending' }, { ttlMs: 3_600_000 }"
+    - replace: "{ if: { status: 'pending' } }"
+      with: "{ if: { status: 'pending' }, ttlMs: Infinity }"
+
+lower-case-keys:
+  belief: The case of an ID does not matter.
+  scenario: every-fault
+  rule: sent-once
+  from: ledger-rows
+  handlers:
+    - { replace: 'idempotencyKey: refund', with: 'idempotencyKey: refund.toLowerCase()' }

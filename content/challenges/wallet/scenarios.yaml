@@ -23,17 +23,18 @@ lost-responses:
 
 crashes:
   title: Servers crash
-  about: Handlers crash between two calls, and every cache loses its entries.
+  about: Handlers crash between two calls. One instance of each service dies for good, and every cache loses its entries.
   load: 0.08
   seconds: 6
   faults:
     - { does: err, kind: service, share: 0.3, atMs: 0, forMs: 30000 }
+    - { does: die, kind: service, role: hottest, atMs: 4000, forMs: 60000, detectMs: 300 }
     - { does: die, kind: cache, atMs: 4000, forMs: 50 }
   objective: { errors: 0.75 }
-  why: A repeated request must finish what the first attempt left undone. Write a status and its entries in one transaction, and remember that a recorded payment may not have reached the provider.
+  why: A repeated request must finish what the first attempt left undone. Write a status and its entries in one transaction, and remember that a recorded payment may not have reached the provider. If requests keep failing, check that a load balancer has another instance to send them to.
 
 every-fault:
   title: Every fault at every call
-  about: In the test cases, webhooks race with each other, with refunds and with reads. A seller has over a thousand payments, a payment has dozens of equal refunds, and requests are repeated a month later.
+  about: In the test cases, webhooks race with each other, with refunds and with reads. There are tiny and huge prices, similar IDs, 2,000 payments of one seller and 200 refunds of one payment. Outcomes take hours, requests are repeated a month later, and a dispute comes after a year.
   explore: { pauseMs: 700 }
   why: Any step may run twice, late or not at all. Acknowledge a webhook only when it is stored, and make each write depend on the state that you read. The provider forgets an idempotency key after a day, so your own records must last.
