@@ -1,4 +1,4 @@
-/** Metres east and north of the city's corner, each from 0 to 20,000. Distances are straight lines. */
+/** Whole metres east and north of the city's corner, each from 0 to 20,000. Distances are straight lines. */
 export interface Point {
   x: number;
   y: number;

@@ -4,10 +4,10 @@ difficulty: hard
 minutes: 45
 concepts: [geospatial indexes, soft state, unique constraints, conditional writes, timeouts]
 lessons: [designs/dispatch]
-version: 1
+version: 2
 
 budget: 1500
-bestCost: 868
+bestCost: 466
 prices:
   { cache: 30, cachePerGb: 1, externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0 }
 seconds: 4
@@ -24,7 +24,7 @@ handlers:
   stages:
     - id: correct
       title: Make it correct
-      about: Add a service, your stores, and a queue with a schedule for the rides that are still waiting. Connect whatever sends offers to the phones. The town is small and nothing fails, but riders compete for drivers.
+      about: Add a service, a database, perhaps a cache, and a queue with a schedule for the rides that are still waiting. Connect whatever sends offers to the phones. The town is small and nothing fails, but riders compete for drivers.
       scenarios: [small-town]
     - id: scale
       title: Scale it

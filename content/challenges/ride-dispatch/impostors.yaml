@@ -113,3 +113,42 @@ hash-buckets:
     - { replace: 'prepend(listOf(x, y)', with: 'prepend(listOf(radius * (hashString(driver) % 32), 0)' }
     - replace: steps.flatMap((east) => steps.map((north) => listOf(x + east, y + north, secondsAgo)))
       with: 'Array.from({ length: 32 }, (_, bucket) => listOf(radius * bucket, 0, secondsAgo))'
+
+zero-is-missing:
+  belief: A coordinate of 0 means that the phone has no position.
+  scenario: every-fault
+  rule: moves-on
+  from: driver-leases
+  handlers:
+    - { replace: await cache.prepend, with: if (x && y) await cache.prepend }
+
+short-memory:
+  belief: No ride is ignored by more than ten drivers.
+  scenario: every-fault
+  from: driver-leases
+  handlers:
+    - { replace: '[...row.asked, driver]', with: '[...row.asked, driver].slice(-10)' }
+
+small-cells:
+  belief: No cell has more than 100 drivers.
+  scenario: every-fault
+  rule: nearest
+  from: unique-indexes
+  handlers:
+    - { replace: 'max: 500', with: 'max: 100' }
+
+one-missed-report:
+  belief: A driver who misses one report is offline.
+  scenario: every-fault
+  rule: nearest
+  from: unique-indexes
+  handlers:
+    - { replace: 4_000, with: 2_500 }
+
+ended-rides-expire:
+  belief: No request is repeated a day after its ride has ended.
+  scenario: every-fault
+  rule: one-per-rider
+  from: driver-leases
+  handlers:
+    - { replace: 'hasEnded: true }', with: 'hasEnded: true }, { ttlMs: 86_400_000 }' }

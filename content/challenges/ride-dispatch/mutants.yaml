@@ -20,7 +20,9 @@ unique-indexes:
   swallow context.db.rides.query in queue: The next tick repeats the query.
   do not await Promise.allSettled of resume in queue: Every write is conditional, so two ticks may overlap.
   swallow resume in queue: '`allSettled` ignores the error anyway.'
+  drop option ttlMs from cache.set in report: The time in the cell’s set decides who is online, and the cache evicts old keys.
 driver-leases:
+  drop column rider from tx.rides.query in dispatch: The ID of a ride is unique among all riders.
   swallow db.transaction in dispatch: No offer is sent, and a later tick continues the search.
   limit tx.rides.query to 20 in dispatch: The query names one ride.
   drop guard on row in dispatch: The transaction then throws before it writes, which `allSettled` ignores.

@@ -8,7 +8,7 @@ unique-indexes:
     queue: { everyMs: 500, calls: [{ to: db }, { to: cache }, { to: phones }] }
     cache: { nodes: 6 }
     db:
-      cores: 8
+      cores: 4
       tables:
         rides:
           columns:
@@ -59,3 +59,12 @@ driver-leases:
         leases:
           columns: { driver: string, rider: string, ride: string, until: number }
           partitionKey: [driver]
+
+small-machines:
+  title: The leases, on the smallest machines
+  about: One small database server and two cache nodes meet the objectives, but leave little room for a rush hour.
+  from: driver-leases
+  tight: true
+  parts:
+    cache: { nodes: 2 }
+    db: { shards: 1, cores: 2 }

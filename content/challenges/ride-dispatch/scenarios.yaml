@@ -21,6 +21,6 @@ machines-die:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have rival riders, late acceptances, cancellations during and after an offer, a crowd on one street, up to 120 riders with no driver near, a driver who comes into range, and a trip of an hour. A minute after each, every driver and rider must be free again.
+  about: The test cases have rival riders, late acceptances, and cancellations and repeats in every state, even a year later. Drivers form crowds, wait at the edges of the range and the city, go offline and ignore rides. There are similar IDs, 120 waiting riders, and a wait and a trip of two days. A minute after each case, everyone must be free again.
   explore: { pauseMs: 1000 }
   why: A ride can be offered, accepted or ended between your read and your write, so each write needs a condition. If a reservation takes two writes, a crash between them must not block a driver or a rider permanently. If a ride was left waiting, check that a sweep reaches every overdue ride.
