@@ -4,7 +4,10 @@ export interface Section {
   section: string;
 }
 
-/** One to four seats of one section. The fan's app creates the unique ID `order`, and repeats it in a retry. */
+/**
+ * Any one to four seats of one section. The fan's app creates the unique ID `order`, and repeats it in a retry. IDs are
+ * case-sensitive, and consist of letters, digits and hyphens.
+ */
 export interface Order extends Section {
   order: string;
   seats: number[];
@@ -15,7 +18,10 @@ export interface Api {
   addSection(input: Section): Promise<void>;
   /** The seats that are neither held nor sold, in any order. */
   seatMap(input: Section): Promise<number[]>;
-  /** Holds all the seats for 3 s. If another order has any of them, it holds none and returns false. */
+  /**
+   * Holds all the seats for 3 s. If another order has any of them, it holds none and returns false, also in a repeat. A
+   * repeat can come at any time, even after a checkout. It need not extend the hold, and may return false after the 3 s.
+   */
   hold(input: Order): Promise<boolean>;
   /**
    * Buys the seats of a hold, at €50 each. After the 3 s, it may answer `expired`, and must do so if another order has any of

@@ -4,10 +4,10 @@ difficulty: hard
 minutes: 45
 concepts: [transactions, conditional writes, leases, hot partitions, idempotency keys, sagas]
 lessons: [designs/ticket-booking]
-version: 2
+version: 3
 
 budget: 2000
-bestCost: 1000
+bestCost: 754
 prices: { externalPerMillion: 0, queuePerMillion: 0, balancerPerGb: 0, egressPerGb: 0, cdnPerGb: 0.04 }
 seconds: 4
 objective: { p99Ms: 500, errors: 0.01 }
@@ -17,7 +17,7 @@ handlers:
   invariants:
     sold-once: A seat is sold to one order at most, and no other order can hold it afterwards.
     exclusive-hold: For 3 s, a hold keeps its seats from other orders, and its checkout does not answer `expired`.
-    free-seat: A hold is refused only if another order has or is requesting one of its seats, or did so in the last 1.5 s. A refused hold keeps no seat, and an unpaid one expires.
+    free-seat: A new hold is refused only if another order has or is requesting one of its seats, or did so in the last 1.5 s. A refused hold keeps no seat, and an unpaid one expires.
     paid-once: Within 10 s of its last request, an order has either its seats and one charge for their price, or neither, as its checkout answered. A refunded charge does not count. Only the provider declines a card.
     seat-map: A seat map lists the free seats of its section, and is at most 1.5 s out of date.
   stages:

@@ -42,6 +42,7 @@ grace-period:
     queue: { workers: 60, batch: 1 }
   handlers:
     - { replace: 'ttlMs: 1_000', with: 'ttlMs: 100' }
+    - { replace: if (displaced.includes(order)) return false;, with: '' }
     - replace: Date.now() + 3_000
       with: Date.now() + 4_300
     - replace: claims[seat]?.order !== input.order)
@@ -117,3 +118,37 @@ repeated-hold-rewrites:
   handlers:
     - replace: if (taken.length > 0) return taken.every((row) => row.order === order);
       with: if (taken.some((row) => row.order !== order)) return false;
+
+booked-after-refund:
+  belief: If the provider returns the ID of a charge, the order is paid for.
+  scenario: every-fault
+  rule: paid-once
+  from: section-row
+  handlers:
+    - { replace: if (displaced.includes(order)) return false;, with: '' }
+
+adjacent-seats:
+  belief: The seats of an order are next to each other.
+  scenario: every-fault
+  from: seat-rows
+  handlers:
+    - replace: "{ in: seats } });\n      const taken"
+      with: "{ gte: Math.min(...seats), lte: Math.max(...seats) } });\n      const taken"
+
+five-attempts:
+  belief: If a conditional write fails five times, the seats must be taken.
+  scenario: every-fault
+  rule: free-seat
+  from: section-row
+  handlers:
+    - {
+        replace: 'for (;;) {',
+        with: 'for (let attempt = 0; ; attempt += 1) { if (attempt === 5) return false;',
+      }
+
+one-instance:
+  belief: One server can handle the load, so one is enough.
+  scenario: crashes
+  from: seat-rows
+  parts:
+    api: { instances: 1 }

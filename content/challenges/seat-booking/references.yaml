@@ -36,5 +36,13 @@ section-row:
       cores: 4
       tables:
         sections:
-          columns: { event: string, section: string, claims: json, version: number }
+          columns: { event: string, section: string, claims: json, displaced: json, version: number }
           partitionKey: [event, section]
+
+two-shards:
+  title: A row for each seat, on two shards
+  about: The first design with one shard fewer. It meets the objectives, but has little room for more fans.
+  from: seat-rows
+  tight: true
+  parts:
+    db: { shards: 2 }

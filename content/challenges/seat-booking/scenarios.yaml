@@ -17,17 +17,18 @@ lost-responses:
 
 crashes:
   title: Servers crash
-  about: Handlers crash between two calls, and some fans whose checkout fails never come back. Every cache loses its entries. A hold may be lost here, but a sale may not.
+  about: Handlers crash between two calls, and some fans whose checkout fails never come back. One instance of each service dies for good, and every cache loses its entries. A hold may be lost here, but a sale may not.
   load: 0.25
   seconds: 6
   faults:
     - { does: err, kind: service, share: 0.45, atMs: 0, forMs: 6000 }
+    - { does: die, kind: service, role: hottest, atMs: 3000, forMs: 60000, detectMs: 100 }
     - { does: die, kind: cache, atMs: 4000, forMs: 50 }
   objective: { errors: 0.35 }
-  why: Almost half of the handlers crashed, and some fans did not try again. If a checkout was left half done, record it durably before the charge, and let a queue’s worker finish it. If a retry was refused, check whether the handler recognises the seats of its own order.
+  why: Almost half of the handlers crashed, and some fans did not try again. If a checkout was left half done, record it durably before the charge, and let a queue’s worker finish it. If a retry was refused, check whether the handler recognises its own order. If requests keep failing, add a second instance.
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have rival fans, declined and slow charges, a card that pays for two orders, and holds and checkouts that are repeated long after the sale. A hold may be lost only when a cache loses its entries.
+  about: The test cases have rival fans, a dozen holds at once, scattered seats, similar IDs, hundreds of abandoned holds, declined and slow charges, and a card that pays for two orders. Holds and checkouts are repeated after losing a seat, after a refund, and a year after the sale. A hold may be lost only when a cache loses its entries.
   explore: { pauseMs: 1000 }
   why: Any step may run twice, late or not at all. Each write must check that the seats are still in the state that it expects, and unfinished work must be recorded durably until it has succeeded.

@@ -11,7 +11,7 @@ const isFree = (claim: Claims[number]): boolean => !claim || claim.until <= Date
 async function read(
   { event, section }: Section,
   db: Context['db'],
-): Promise<{ claims: Claims; version: number }> {
+): Promise<{ claims: Claims; displaced: string[]; version: number }> {
   const row = await db.sections.get({ event, section }, { consistency: 'strong' });
   if (!row) throw new Error('There is no such section');
   return row;
@@ -21,13 +21,17 @@ async function read(
 async function claim(input: Order, db: Context['db'], until: number, mayTake = false): Promise<boolean> {
   const { event, section, order, seats } = input;
   for (;;) {
-    const { claims, version } = await read(input, db);
+    const { claims, displaced, version } = await read(input, db);
+    // An order that has lost a seat may have been refunded, and its idempotency key would not charge it again.
+    if (displaced.includes(order)) return false;
     if (!seats.every((seat) => claims[seat]?.order === order || (mayTake && isFree(claims[seat]))))
       return false;
     if (seats.every((seat) => (claims[seat]?.until ?? 0) >= until)) return true;
+    const previous = new Set(seats.flatMap((seat) => claims[seat]?.order ?? []));
+    previous.delete(order);
     for (const seat of seats) claims[seat] = { order, until };
-    if (await db.sections.update({ event, section }, { claims, version: version + 1 }, { if: { version } }))
-      return true;
+    const changes = { claims, displaced: [...displaced, ...previous], version: version + 1 };
+    if (await db.sections.update({ event, section }, changes, { if: { version } })) return true;
   }
 }
 
@@ -43,7 +47,7 @@ async function buy(input: Order & { card: string }, { db, payments }: Context) {
 
 export default {
   async addSection({ event, section }, { db }) {
-    await db.sections.insert({ event, section, claims: {}, version: 0 });
+    await db.sections.insert({ event, section, claims: {}, displaced: [], version: 0 });
   },
 
   async seatMap(input, { db, cache }) {

@@ -1,0 +1,191 @@
+/** The stories in which the search injects its faults. */
+import { trickle, type FaultKind, type Story, type World } from 'lockstep/lab';
+import type { Api } from '../api.ts';
+import { holdMs, slowChargeMs, type Block, type Fan, type Venue } from './model.ts';
+import { createRequests } from './requests.ts';
+
+/** For a story whose calls meet the remaining faults in other stories. */
+const delays: FaultKind[] = ['pause', 'late-write', 'redelivery'];
+
+export function races(world: World<Api>, venue: Venue): Record<string, Story> {
+  const { staleMs, stadium, blocks, putOnSale, newFan } = venue;
+  const { hold, checkout, buy, readMap } = createRequests(world, venue);
+  const [section] = stadium as [Block];
+  const sellOneSection = (): Promise<void> => putOnSale([section]);
+
+  async function buyLater(seats: number[], afterMs: number): Promise<boolean> {
+    await world.sleep(afterMs);
+    return buy(newFan(section, seats));
+  }
+
+  /** A fan has held two seats for a while, and what follows meets the faults. */
+  const afterHold = (
+    heldMs: number,
+    play: (fan: Fan) => Promise<unknown>,
+    options: Pick<Story, 'faults' | 'anyOrder'> = {},
+  ): Story => ({
+    ...options,
+    setup: sellOneSection,
+    async play() {
+      const fan = newFan(section, [9, 10]);
+      await hold(fan);
+      await world.sleep(heldMs);
+      await play(fan);
+    },
+  });
+
+  return {
+    'A section is put on sale': {
+      async play() {
+        await world.race(async () => {
+          for (let attempt = 0; attempt < 3 && blocks.length === 0; attempt += 1) {
+            const added = await world.call('addSection', section.id);
+            if (added.ok) blocks.push(section);
+            await world.sleep(world.graceMs);
+          }
+        });
+      },
+    },
+    'Two fans want the same seat': {
+      setup: sellOneSection,
+      play: () =>
+        world.race(
+          () => buy(newFan(section, [1, 2])),
+          () => buy(newFan(section, [2, 3])),
+        ),
+    },
+    'A hold is sent twice': {
+      anyOrder: false,
+      setup: sellOneSection,
+      async play() {
+        const fan = newFan(section, [1, 2]);
+        await world.race(
+          () => hold(fan),
+          () => buy(fan),
+        );
+        await hold(fan);
+      },
+    },
+    'A fan walks away': {
+      anyOrder: false,
+      setup: sellOneSection,
+      async play() {
+        await world.race(
+          () => hold(newFan(section, [1, 2])),
+          () => hold(newFan(section, [3])),
+        );
+        await world.sleep(holdMs + staleMs + 100);
+        await readMap(section);
+      },
+    },
+    'Two fans want a seat whose hold has expired': afterHold(
+      holdMs + 50,
+      () =>
+        world.race(
+          () => buyLater([10], 0),
+          () => buyLater([10, 11], 0),
+        ),
+      { anyOrder: false },
+    ),
+    'A fan holds a seat just after another hold has expired': afterHold(
+      holdMs - 50,
+      async () => {
+        const next = newFan(section, [10, 11]);
+        await world.race(() => world.sleep(600).then(() => hold(next)));
+        await world.sleep(1_500);
+        await hold(newFan(section, [10]));
+      },
+      { faults: delays },
+    ),
+    'One fan pays while another holds other seats': afterHold(
+      100,
+      async (fan) => {
+        await world.race(
+          () => checkout(fan),
+          () => hold(newFan(section, [11])),
+        );
+        await hold(newFan(section, [11]));
+      },
+      { faults: delays },
+    ),
+    'A hold is repeated during its checkout': afterHold(
+      100,
+      (fan) =>
+        world.race(
+          () => checkout(fan),
+          () => hold(fan),
+        ),
+      { faults: delays },
+    ),
+    'A map is read during a sale': {
+      setup: sellOneSection,
+      anyOrder: false,
+      async play() {
+        await world.race(
+          () => readMap(section),
+          () => buy(newFan(section, [9, 10])),
+        );
+        // A fault may have left a stale map, which reads must not keep alive.
+        if (world.faults.length > 0)
+          await trickle(world, { everyMs: 450, forMs: staleMs + 1_000 }, () => readMap(section));
+      },
+    },
+    'A fan pays at the last moment': afterHold(holdMs - 100, (fan) => {
+      fan.slowMs = 450;
+      return world.race(() => Promise.all([checkout(fan), buyLater([10], 130)]));
+    }),
+    'A fan pays twice': afterHold(300, (fan) => {
+      const pay = (): Promise<boolean> => checkout(fan);
+      return world.race(pay, pay);
+    }),
+    'A fan pays too late, while another wants a seat': afterHold(
+      holdMs + 50,
+      (fan) =>
+        world.race(
+          () => buyLater([10], 0),
+          () => checkout(fan),
+        ),
+      { faults: delays },
+    ),
+    'A card is declined, and the fan walks away': afterHold(300, (fan) => {
+      fan.isDeclined = true;
+      return world.race(() => checkout(fan));
+    }),
+    'A card is declined, and another fan buys the seats': afterHold(
+      holdMs - 500,
+      async (fan) => {
+        fan.isDeclined = true;
+        await world.race(
+          () => checkout(fan),
+          async () => (await buyLater([9, 10], 600)) || buyLater([9, 10], 1_000),
+        );
+        await checkout(fan);
+      },
+      { anyOrder: false },
+    ),
+    'A fan pays at the last moment, and asks again too late': afterHold(
+      holdMs - 100,
+      (fan) =>
+        world.race(
+          () => checkout(fan),
+          () => world.sleep(700).then(() => checkout(fan)),
+        ),
+      { anyOrder: false },
+    ),
+    'A card is declined twice as its hold ends': afterHold(
+      holdMs - 100,
+      (fan) => {
+        fan.isDeclined = true;
+        return world.race(
+          () => checkout(fan),
+          () => checkout(fan).then(() => buyLater([9, 10], 100)),
+        );
+      },
+      { anyOrder: false },
+    ),
+    'A charge outlasts its hold': afterHold(400, (fan) => {
+      fan.slowMs = slowChargeMs;
+      return world.race(() => Promise.all([checkout(fan), buyLater([10], slowChargeMs - 1_500)]));
+    }),
+  };
+}
