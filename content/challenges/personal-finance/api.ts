@@ -3,7 +3,10 @@ export interface Api {
   sync(input: { user: string; account: string }): Promise<void>;
   /** The cents spent in a month (`2026-01`) by category, over all the user's accounts. A total of 0 may be left out. */
   totals(input: { user: string; month: string }): Promise<Record<string, number>>;
-  /** Changes the category of a transaction that has been imported and is not pending. It may be changed again later. */
+  /**
+   * Changes the category of a transaction that is in the totals and is not pending. Users can make up categories, and may
+   * change one again later.
+   */
   recategorise(input: {
     user: string;
     account: string;
@@ -17,11 +20,13 @@ export interface Api {
 export interface BankTransaction {
   /** Unique in the whole bank. */
   id: string;
-  /** Such as `2026-01-15`. The bank may add a transaction a few days late. */
+  /** Such as `2026-01-15`. The bank may add a transaction up to six days late. */
   date: string;
+  /** A positive integer. */
   cents: number;
   /** The bank's guess, which applies until the user changes it. */
   category: string;
+  /** It still counts if it is never posted, and becomes too old for the statements. */
   pending: boolean;
   /** The ID of the pending transaction for the same purchase, which had the same date and category, but maybe no tip. */
   replaces: string | null;

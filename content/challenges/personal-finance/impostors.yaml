@@ -141,3 +141,29 @@ last-write-wins:
   from: sum-on-read
   handlers:
     - { replace: 'chosenAt: Date.now()', with: 'chosenAt: 0' }
+
+delete-then-insert:
+  belief: If the pending row is deleted before the posted one is written, the totals are never wrong.
+  scenario: every-fault
+  rule: matches-bank
+  from: sum-on-read
+  handlers:
+    - replace: if (rows.length > 0)
+      with: |-
+        for (const { date, replaces } of rows) if (replaces) await db.transactions.delete({ user, date, id: replaces });
+        if (rows.length > 0)
+
+choices-expire:
+  belief: Nobody looks at a month that is more than a year old.
+  scenario: every-fault
+  rule: category-kept
+  from: sum-on-read
+  handlers:
+    - { replace: 'Date.now(), category }', with: 'Date.now(), category }, { ttlMs: 366 * 86_400_000 }' }
+
+only-the-first-month:
+  belief: An import only needs the stored rows of the month in which its statement begins.
+  scenario: every-fault
+  from: stored-totals
+  handlers:
+    - { replace: '`${monthOf(from)}-01`', with: '`${monthOf(from)}-01`, lte: `${monthOf(from)}-31`' }

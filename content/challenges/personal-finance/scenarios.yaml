@@ -13,9 +13,9 @@ bank-outage:
   seconds: 8
   faults:
     - { does: slow, kind: external, times: 8, atMs: 200, forMs: 1500 }
-    - { does: err, kind: external, share: 1, atMs: 1700, forMs: 3500 }
+    - { does: err, kind: external, share: 1, atMs: 1700, forMs: 4000 }
   objective: { queuedMs: 15000 }
-  why: The bank was slow, and then down for 3.5 s. If an import is missing, check that the handler lets the bank's error fail the message, and that the queue's attempts and retry delay outlast the outage.
+  why: The bank was slow, and then down for 4 s. If an import is missing, check that the handler lets the bank's error fail the message, and that the queue's attempts and retry delay outlast the outage.
 
 crashes:
   title: Workers crash
@@ -32,6 +32,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have syncs that race with each other, with a read and with a change of category, two changes in quick succession, a history of 14 months, a month with 120 purchases, mixed batches, and a change of year.
+  about: In the test cases, syncs, reads and changes of category race with each other or follow in quick succession. There are identical purchases, similar IDs, mixed batches, a history of 14 months, a month with 210 purchases, daily syncs, a new month, a new year, and three years of empty statements.
   explore: { pauseMs: 1200 }
   why: A statement, a write or a cached total can arrive after a newer one. Let a failed import fail its message, and check that every key and every `limit` fits more than one year of data.
