@@ -92,7 +92,8 @@ export function useSubmission(
           ({ program }: RunConfig) =>
           (share: number) =>
             update(({ progress }) => ({ progress: { ...progress, [program?.scenario ?? '']: share } }));
-        return { hidden, simulatorFor: () => (run: RunConfig) => play(run, { onProgress: report(run) }) };
+        const simulate = (run: RunConfig, signal?: AbortSignal) => play(run, signal, report(run));
+        return { hidden, simulatorFor: () => simulate };
       }),
     [],
   );

@@ -19,6 +19,6 @@ export const loadSandbox = once(async () => {
 export const loadRunner = once(async () => {
   const { runHandlersInSandbox, workerRuntime, engine } = await loadSandbox();
   const limit = createLimiter(navigator.hardwareConcurrency);
-  return (run: RunConfig, options?: HandlerRunOptions) =>
-    limit(() => runHandlersInSandbox(engine, run, workerRuntime(), options));
+  return (run: RunConfig, signal?: AbortSignal, onProgress?: HandlerRunOptions['onProgress']) =>
+    limit(() => runHandlersInSandbox(engine, run, workerRuntime(), { signal, onProgress }));
 });
