@@ -15,7 +15,7 @@ import { HandlerDispatcher } from './handler-dispatcher.ts';
 import { HandlerRandom } from './handler-random.ts';
 import { InstantNetwork } from './instant-network.ts';
 import type { RunState } from './invocation.ts';
-import { runMicrotasks } from './microtasks.ts';
+import { requestAllMicrotasks, runMicrotasks } from './microtasks.ts';
 import { Processes } from './processes.ts';
 import { clearSharedState, loadHandlers, type Instantiate } from './realm.ts';
 import { keepTicking, tickFor, type TickDelay } from './schedules.ts';
@@ -238,7 +238,15 @@ export class HandlerRun {
     let isDone = false;
     void this.#guard(work).then(() => (isDone = true));
     state.needsMicrotasks = true;
-    const step = (): boolean => !isDone && this.#instant.step();
+    let isIdle = false;
+    const step = (): boolean => {
+      if (isDone) return false;
+      const wasIdle = isIdle;
+      isIdle = !this.#instant.step();
+      // The workload may be in a long chain of promises, so it gets one more turn.
+      if (isIdle) requestAllMicrotasks(state);
+      return !isIdle || !wasIdle;
+    };
     yield* this.#loop(step, () => Number(this.#run.recorder.ended));
     if (!isDone && !this.#isOver)
       state.stop(new DesignError('A handler waits for a promise that is never settled.'), this.#latest);

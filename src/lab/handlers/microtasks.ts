@@ -18,6 +18,12 @@ export async function runMicrotasks(state: RunState): Promise<void> {
   state.needsMicrotasks = false;
 }
 
+/** Makes the next `runMicrotasks` wait until every chain of promises has ended. */
+export function requestAllMicrotasks(state: RunState): void {
+  state.needsMicrotasks = true;
+  state.woken.push({ mayBeRunning: () => true });
+}
+
 let channel: MessageChannel | undefined;
 
 /** Browsers delay `setTimeout` by several milliseconds, and have no `setImmediate`. */

@@ -96,6 +96,14 @@ describe('a sound design passes', () => {
     expect((await search({ write })).broken).toEqual([]);
     expect((await search({ write }, { workload: withSetup })).broken).toEqual([]);
   });
+
+  test('however many promises the workload awaits in its audit', async () => {
+    async function audit(): Promise<void> {
+      for (let count = 0; count < 500; count += 1) await Promise.resolve();
+    }
+    const workload: TestWorkload = () => ({ arrivals: {}, stories: { Empty: {} }, audit });
+    expect((await search({}, { workload })).broken).toEqual([]);
+  });
 });
 
 interface Flawed {
