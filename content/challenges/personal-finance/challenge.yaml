@@ -7,7 +7,7 @@ lessons: [designs/money, messaging/at-least-once]
 version: 3
 
 budget: 5600
-bestCost: 2975
+bestCost: 2650
 prices: { service: 12, egressPerGb: 0, balancerPerGb: 0, externalPerMillion: 2 }
 seconds: 3
 objective: { p99Ms: 400, errors: 0.01 }

@@ -45,3 +45,12 @@ stored-totals:
           columns: { user: string, month: string, totals: json }
           partitionKey: [user]
           sortKey: [month]
+
+fewer-machines:
+  title: Summed on read, on fewer machines
+  about: The first design with five shards and 65 workers. It meets the objectives, but has no room for more users.
+  from: sum-on-read
+  tight: true
+  parts:
+    queue: { workers: 65 }
+    db: { shards: 5 }
