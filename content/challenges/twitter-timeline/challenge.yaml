@@ -7,7 +7,7 @@ lessons: [designs/news-feed]
 version: 3
 
 budget: 2600
-bestCost: 1200
+bestCost: 834
 prices: { egressPerGb: 0 }
 seconds: 4
 objective: { p99Ms: 800, errors: 0.01 }

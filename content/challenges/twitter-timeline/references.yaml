@@ -41,3 +41,12 @@ cached-ids:
         following: *following
         followers: *followers
         celebrities: *celebrities
+
+small-timeline-table:
+  title: The timeline table on fewer machines
+  about: Two shards and two workers carry this traffic, with little headroom.
+  from: timeline-table
+  tight: true
+  parts:
+    queue: { workers: 2 }
+    db: { shards: 2 }
