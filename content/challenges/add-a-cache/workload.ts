@@ -1,4 +1,4 @@
-import { dayMs, type Exchange, type Workload } from 'lockstep/lab';
+import { dayMs, lookAlikeIds, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api } from './api.ts';
 
 interface Change {
@@ -119,6 +119,30 @@ const workload: Workload<Api> = (world) => {
             () => change(30),
           );
           readAfterOverlap = await read();
+        },
+      },
+      'A lamp is given away for €0': {
+        async setup() {
+          for (const euros of [20, 0, 19.99]) {
+            await change(euros);
+            await read();
+            await read();
+          }
+        },
+      },
+      'Products with similar names are read before they have a price': {
+        async setup() {
+          for (const [index, product] of lookAlikeIds.flat().entries()) {
+            await read(product);
+            await change(10 + index, product);
+            await read(product);
+          }
+        },
+      },
+      'A price is read while it is first set': {
+        async play() {
+          await world.race(read, () => change(25));
+          await read();
         },
       },
     },

@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { dayMs, lookAlikeIds, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api } from './api.ts';
 
 interface Booking {
@@ -83,6 +83,25 @@ const workload: Workload<Api> = (world) => {
           ),
       },
       'Ada and Ben want the same seat': { play: () => world.race(bookForAda, () => book('ben-1')) },
+      'Ada cancels again a year after Ben has booked': {
+        async setup() {
+          await bookForAda();
+          await cancel('ada-1');
+          await book('ben-1');
+          await world.skip(366 * dayMs);
+          await cancel('ada-1');
+        },
+      },
+      'A refused booking with a similar ID is cancelled': {
+        async setup() {
+          for (const [index, [confirmed, refused]] of lookAlikeIds.entries()) {
+            const seat = `${index + 1}B`;
+            await book(confirmed, seat);
+            await book(refused, seat);
+            await cancel(refused, seat);
+          }
+        },
+      },
     },
     arrivals: {
       async book() {

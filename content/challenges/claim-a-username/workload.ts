@@ -1,4 +1,4 @@
-import { dayMs, type Exchange, type Workload } from 'lockstep/lab';
+import { dayMs, lookAlikeIds, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api } from './api.ts';
 
 interface Claim {
@@ -58,6 +58,14 @@ const workload: Workload<Api> = (world) => {
           await world.skip(366 * dayMs);
         },
         play: () => compete('Ben', 'Ada'),
+      },
+      'Users with similar IDs want the same name': {
+        async setup() {
+          for (const [index, [first, second]] of lookAlikeIds.entries()) {
+            await claim(`sky${index}`, first);
+            await claim(`sky${index}`, second);
+          }
+        },
       },
     },
     arrivals: {

@@ -1,4 +1,4 @@
-import { dayMs, type Exchange, type Workload } from 'lockstep/lab';
+import { dayMs, inTurn, lookAlikeIds, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
 
 interface Video {
@@ -56,7 +56,6 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   return {
     stories: {
       'Two encoders finish one video': { play: () => report('480p', '1080p') },
-      'The large size is ready first': { play: () => report('1080p', '480p') },
       'One encoder reports twice': { play: () => report('480p', '480p') },
       'One encoder is a week late': {
         async setup() {
@@ -64,6 +63,20 @@ const workload: Workload<Api, ThirdParties> = (world) => {
           await finish('1080p', 'dogs');
           await world.skip(7 * dayMs);
           await finish('1080p');
+        },
+      },
+      'One encoder reports 30 times before the other': {
+        async setup() {
+          await inTurn(30, () => finish('1080p'));
+          await finish('480p');
+        },
+      },
+      'Videos with similar IDs have one size each': {
+        async setup() {
+          for (const [one, other] of lookAlikeIds) {
+            await finish('480p', one);
+            await finish('1080p', other);
+          }
         },
       },
     },

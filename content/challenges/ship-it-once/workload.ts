@@ -1,4 +1,4 @@
-import type { Exchange, Workload } from 'lockstep/lab';
+import { dayMs, lookAlikeIds, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
 
 interface Order {
@@ -54,6 +54,18 @@ const workload: Workload<Api, ThirdParties> = (world) => {
             () => place('order-1'),
             () => place('order-2'),
           ),
+      },
+      'An order is repeated a month later': {
+        async setup() {
+          await place('order-1');
+          await world.skip(31 * dayMs);
+          await place('order-1');
+        },
+      },
+      'Orders have similar IDs': {
+        async setup() {
+          for (const order of lookAlikeIds.flat()) await place(order);
+        },
       },
     },
     arrivals: {

@@ -1,4 +1,4 @@
-import { dayMs, type Exchange, type Workload } from 'lockstep/lab';
+import { dayMs, inTurn, longHistory, lookAlikeIds, type Exchange, type Workload } from 'lockstep/lab';
 import type { Api } from './api.ts';
 
 interface Product {
@@ -81,6 +81,17 @@ const workload: Workload<Api> = (world) => {
           await sell(lamp, 's1', 2);
           await world.skip(7 * dayMs);
           await sell(lamp, 's1', 2);
+        },
+      },
+      'Sales have similar IDs': {
+        async setup() {
+          for (const id of lookAlikeIds.flat()) await sell(lamp, id, 1);
+        },
+      },
+      'The first of over a thousand sales is sent again': {
+        async setup() {
+          await inTurn(longHistory, (index) => sell(lamp, `s${index}`, 1));
+          await sell(lamp, 's0', 1);
         },
       },
     },
