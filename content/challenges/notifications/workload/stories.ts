@@ -23,6 +23,8 @@ const awkwardKeys = [
   'order_1',
   'a|b/c#d,e.f g',
   'offers',
+  // Every plain object inherits a property with this name.
+  'constructor',
   `${longPrefix}1`,
   `${longPrefix}2`,
 ];
