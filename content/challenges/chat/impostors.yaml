@@ -101,3 +101,23 @@ few-attempts:
   handlers:
     - { replace: 'attempt < 20', with: 'attempt < 5' }
     - { replace: "throw new Error('The chat is too busy.');", with: 'return lastSeq({ chat }, db);' }
+
+truncated-client-id:
+  belief: The first 64 characters of a client ID are enough to recognise a retry.
+  scenario: every-fault
+  rule: one-number
+  from: counter-row
+  handlers:
+    - replace: 'query({ chat, sender, clientId }'
+      with: 'query({ chat, sender, clientId: clientId.length > 64 ? { gte: clientId.slice(0, 64), lt: `${clientId.slice(0, 64)}~` } : clientId }'
+
+capped-pushes:
+  belief: No more than 100 chats ever wait for a push, so the job can clear the outbox after that many.
+  scenario: every-fault
+  rule: pushed
+  from: latest-push
+  handlers:
+    - replace: 'await Promise.allSettled(due.map('
+      with: |-
+        for (const { chat } of due.splice(100)) await context.db.outbox.delete({ chat });
+        await Promise.allSettled(due.map(

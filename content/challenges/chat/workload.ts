@@ -2,6 +2,7 @@ import { dayMs, type Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
 import { dataStories } from './workload/data-stories.ts';
 import {
+  chatCount,
   draftsOf,
   lastStored,
   newChat,
@@ -13,8 +14,6 @@ import {
 } from './workload/model.ts';
 import { createPhones } from './workload/phones.ts';
 import { raceStories } from './workload/race-stories.ts';
-
-const chatCount = 200;
 
 const workload: Workload<Api, ThirdParties> = (world) => {
   const { random, scenario } = world;

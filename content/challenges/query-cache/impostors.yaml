@@ -121,3 +121,28 @@ short-tombstone:
   handlers:
     - replace: '65 * minuteMs'
       with: '10 * minuteMs'
+
+timestamp-cursor:
+  belief: Removals are stored in the order of their timestamps, so an instance need only load those after the latest that it has.
+  scenario: every-fault
+  rule: removed
+  from: sharded-cache
+  parts:
+    db:
+      tables:
+        removals: { columns: { url: string, at: number }, partitionKey: [url] }
+  handlers:
+    - replace: 'put({ url }'
+      with: 'put({ url, at: Date.now() }'
+    - replace: 'let removals:'
+      with: |-
+        const known = new Set<string>();
+        let cursor = 0;
+        let removals:
+    - replace: 'query({})'
+      with: 'query({ at: { gte: cursor } })'
+    - replace: 'return new Set(rows.map(({ url }) => url));'
+      with: |-
+        for (const { url } of rows) known.add(url);
+        cursor = Math.max(cursor, ...rows.map(({ at }) => at));
+        return known;

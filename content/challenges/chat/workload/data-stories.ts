@@ -12,12 +12,13 @@ import {
   type World,
 } from 'lockstep/lab';
 import type { Api } from '../api.ts';
-import { ann, ben, cleo, draftsOf, newChat, pageSize, write } from './model.ts';
+import { ann, ben, chatCount, cleo, draftsOf, newChat, pageSize, write } from './model.ts';
 import type { Phones } from './phones.ts';
 
 const maxMembers = 10;
 const maxTextLength = 1_000;
-const longId = '0190b3c2-7a41-7d52-9c3e-5f6a7b8c9d0';
+/** Two IDs that become equal if only their first or last 256 characters are kept. */
+const longIds = ['1', '2'].map((middle) => 'x'.repeat(256) + middle + 'x'.repeat(256));
 
 export function dataStories(world: World<Api>, phones: Phones): Record<string, Story> {
   const { staleMs, create, send, say, readPage, markRead, countUnread } = phones;
@@ -47,6 +48,14 @@ export function dataStories(world: World<Api>, phones: Phones): Record<string, S
         });
       },
     },
+    'Every chat gets a message before the next scheduled job': {
+      setup: () =>
+        inTurn(chatCount, async (index) => {
+          const chat = newChat(index + 1, [ann, ben]);
+          await create(chat);
+          await say(chat, ann);
+        }),
+    },
     'Ten members write at once': {
       setup: () => create(crowd),
       play: () => atOnce(maxMembers, (index) => inTurn(3, () => say(crowd, index + 1))),
@@ -73,7 +82,7 @@ export function dataStories(world: World<Api>, phones: Phones): Record<string, S
           for (const draft of draftsOf(chat)) await send(chat, draft);
         }
         const chat = newChat(2 ** 32 + 1, [1, 12, 2 ** 32 + 1]);
-        const clientIds = [...lookAlikeIds.flat(), '23', '3', 'a:b', 'a:c', `${longId}1`, `${longId}2`];
+        const clientIds = [...lookAlikeIds.flat(), '23', '3', 'a:b', 'a:c', ...longIds];
         await create(chat);
         for (const sender of chat.members) {
           for (const clientId of clientIds) await send(chat, write(chat, sender, 'ok', clientId));

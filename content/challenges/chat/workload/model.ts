@@ -20,6 +20,7 @@ export interface Chat {
   pushes: { seq: number; at: number }[];
 }
 
+export const chatCount = 200;
 export const pageSize = 50;
 export const texts = ['ok', 'On my way', 'Where are you?', 'See you at eight'];
 

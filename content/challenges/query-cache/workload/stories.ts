@@ -85,6 +85,19 @@ export function createStories(
         await searchWhenDue();
       },
     },
+    'A removal is overtaken by another removal and by searches': {
+      setup: search,
+      faults: ['pause'],
+      async play() {
+        await world.race(removeFirst, async () => {
+          // The second removal gets a later timestamp.
+          await world.sleep(10);
+          await removeLast();
+          await inTurn(2, search);
+        });
+        await searchWhenDue();
+      },
+    },
     'Two new queries find a page, which is then removed': {
       anyOrder: false,
       async play() {
