@@ -125,3 +125,25 @@ trash-is-never-emptied:
   handlers:
     - { replace: 'db.trash.query({ folder })', with: 'db.trash.query({ folder }, { limit: 1_000 })' }
     - { replace: 'await db.trash.delete({ folder, key });', with: '' }
+
+grace-from-first-request:
+  belief: A chunk’s grace period starts with its first upload URL.
+  scenario: every-fault
+  rule: collected
+  from: reference-counts
+  handlers:
+    - { replace: 'askedAt: Date.now()', with: 'askedAt: chunk?.askedAt ?? Date.now()' }
+
+same-hash-same-object:
+  belief: If a chunk was stored before the transaction, and has a row in the transaction, it is still stored.
+  scenario: every-fault
+  rule: intact
+  from: reference-counts
+  handlers:
+    - replace: 'baseVersion, hashes }, { db, objects }) {'
+      with: |
+        baseVersion, hashes }, { db, objects }) {
+          const stored = new Set<string>();
+          for (const { hash, key } of await db.chunks.query({ folder, hash: { in: hashes } }))
+            if (await objects.has(key)) stored.add(hash);
+    - { replace: '(await objects.has(chunk.key))', with: 'stored.has(hash)' }

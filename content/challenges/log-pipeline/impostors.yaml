@@ -196,3 +196,12 @@ past-is-final:
       with: 'const cacheMs = 1_000; const finalCounts = new Map();'
     - replace: 'const { counts } = recent;'
       with: 'const counts = to < Date.now() ? finalCounts : recent.counts;'
+
+three-days-from-the-minute:
+  belief: No line of a minute is sent again once that minute is three days old.
+  scenario: every-fault
+  rule: once
+  from: index-and-archive
+  handlers:
+    - replace: 'ttlMs: resendMs'
+      with: 'ttlMs: startOf(Date.now(), minuteMs) + 3 * dayMs - Date.now()'

@@ -43,6 +43,6 @@ cache-stays-down:
 
 every-fault:
   title: Every fault at every call
-  about: In the test cases, accounts stay just within their limit or exceed it for a long time, checks race for a user’s first and last attempts, users log in for hours and around the end of a window, and names are similar. A login check may fail during a fault.
+  about: In the test cases, accounts stay just within their limit or exceed it for a long time, checks race for a user’s first and last attempts, users log in for hours and around the end of a window, and names are similar or unusual. A login check may fail during a fault.
   explore: { pauseMs: 500 }
   why: Allow a login attempt only after it has been counted durably, and keep the count for the whole hour. A check of an API request needs an answer even if its store fails.

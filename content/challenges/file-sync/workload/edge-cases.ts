@@ -53,6 +53,10 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
   return {
     'An upload arrives after collections, and is never committed': lateUpload(leaveGarbage),
     'A chunk that was collected once is uploaded late': lateUpload(leaveMarkedGarbage),
+    'A chunk that was first asked for weeks ago is uploaded late': lateUpload(async () => {
+      await askFor(['slow']);
+      await world.skip(weeksMs);
+    }),
     'An upload arrives after another device has saved and deleted its chunk': lateUpload(
       leaveGarbage,
       async () => {

@@ -30,6 +30,12 @@ export function raceStories(world: World<Api>, clients: Clients): Record<string,
     await restoreOld();
   }
 
+  /** The device never uses its URL, so the chunk may have a new row but no object. */
+  async function collectAndAskAgain(): Promise<void> {
+    await inTurn(2, collectHome);
+    await world.call('missingChunks', { folder: home.id, hashes: ['draft'] });
+  }
+
   async function saveOldFiles(): Promise<void> {
     await saveFile(home, 'budget', []);
     await savePlan();
@@ -120,6 +126,10 @@ export function raceStories(world: World<Api>, clients: Clients): Record<string,
     'An old upload is committed during two collections': onlyDelays(
       raceStory(leaveGarbage, () => inTurn(2, collectHome), commitOnly('notes', ['draft'])),
     ),
+    'An old upload is committed while it is collected and asked for again': {
+      ...inOrder(raceStory(leaveGarbage, commitOnly('notes', ['draft']), collectAndAskAgain)),
+      faults: ['pause'],
+    },
     'Another folder saves an old chunk during a collection': {
       ...raceStory(leaveGarbage, collectHome, () => saveFile(newFolder(), 'plan', ['old'])),
       faults: ['pause'],

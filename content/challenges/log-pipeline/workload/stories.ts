@@ -215,6 +215,8 @@ export function createStories(
     },
     'A host returns after three days, with new and repeated lines': {
       async setup() {
+        // Just before midnight, a TTL from the start of the line's minute, hour or day is too short.
+        await advanceTo(startOf(world.now(), dayMs) + dayMs - 10_000);
         const start = world.now();
         const lines = agents.write(web1, 3);
         await agents.ship(lines.slice(0, 2));

@@ -34,6 +34,15 @@ export function requestStories(world: World<Api>, { request }: Callers): Record<
       faults: ['outage', 'repeat'],
       play: () => world.race(() => inTurn(requestsPerSecond, shop)),
     },
+    'Accounts are named like the properties that every JavaScript object inherits': {
+      faults: ['error', 'outage'],
+      anyOrder: false,
+      play: () =>
+        world.race(
+          () => request('constructor'),
+          () => request('__proto__'),
+        ),
+    },
     'Accounts stay just within their limit, in different rhythms': {
       play: () =>
         Promise.all([
