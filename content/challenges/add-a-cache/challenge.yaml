@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 15
 concepts: [cache-aside, invalidation, leases, compare-and-set]
 lessons: [caching/invalidation]
-version: 1
+version: 2
 
 budget: 700
 bestCost: 419

@@ -69,6 +69,7 @@ const workload: Workload<Api> = (world) => {
   }
 
   return {
+    anyOrder: true,
     stories: {
       'The price of a lamp rises from €20 to €25': {
         setup: setPriceLongAgo,
@@ -98,6 +99,7 @@ const workload: Workload<Api> = (world) => {
           }),
       },
       'A sale changes more prices than the cache can hold': {
+        anyOrder: false,
         setup: setPriceLongAgo,
         faults: ['pause'],
         async play() {

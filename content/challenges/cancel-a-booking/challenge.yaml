@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 10
 concepts: [timeouts, delayed writes, conditional writes]
 lessons: [consensus/partial-failures]
-version: 1
+version: 2
 
 budget: 700
 bestCost: 259

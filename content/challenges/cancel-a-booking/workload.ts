@@ -55,6 +55,7 @@ const workload: Workload<Api> = (world) => {
   const bookForAda = (): Promise<void> => book('ada-1');
 
   return {
+    anyOrder: true,
     stories: {
       'Ada cancels, and Ben books her seat': {
         setup: bookForAda,

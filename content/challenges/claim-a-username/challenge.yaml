@@ -4,7 +4,7 @@ difficulty: easy
 minutes: 5
 concepts: [race conditions, check-then-act, conditional writes]
 lessons: [concurrency/races]
-version: 1
+version: 2
 
 budget: 700
 bestCost: 259

@@ -49,6 +49,7 @@ const workload: Workload<Api> = (world) => {
   }
 
   return {
+    anyOrder: true,
     stories: {
       'Ada and Ben both want the name sky': { play: () => compete('Ada', 'Ben') },
       'Ada clicks twice': { play: () => compete('Ada', 'Ada') },

@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 10
 concepts: [write skew, fan-in, idempotency]
 lessons: [consistency/isolation]
-version: 1
+version: 2
 
 budget: 700
 bestCost: 259

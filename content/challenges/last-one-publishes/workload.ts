@@ -54,6 +54,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   return {
+    anyOrder: true,
     stories: {
       'Two encoders finish one video': { play: () => report('480p', '1080p') },
       'One encoder reports twice': { play: () => report('480p', '480p') },

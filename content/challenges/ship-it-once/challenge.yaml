@@ -4,7 +4,7 @@ difficulty: easy
 minutes: 10
 concepts: [idempotency keys, retries, dual writes]
 lessons: [messaging/at-least-once]
-version: 1
+version: 2
 
 budget: 700
 bestCost: 259

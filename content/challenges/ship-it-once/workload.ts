@@ -38,6 +38,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   return {
+    anyOrder: true,
     stories: {
       'Ada orders a lamp, and clicks twice': {
         async play() {

@@ -4,7 +4,7 @@ difficulty: easy
 minutes: 10
 concepts: [poison messages, at-least-once delivery, error handling]
 lessons: [messaging/task-queues]
-version: 1
+version: 2
 
 budget: 700
 bestCost: 319

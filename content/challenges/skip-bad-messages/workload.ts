@@ -47,6 +47,7 @@ const workload: Workload<Api> = (world) => {
   }
 
   return {
+    anyOrder: true,
     stories: {
       'A shop sends a damaged line and a sale of two lamps': {
         async play() {
