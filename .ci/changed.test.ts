@@ -32,7 +32,7 @@ it('checks only the kata that has changed', () => {
 
 it('proves a changed challenge in full with --all', () => {
   const { parts } = planFor(['content/challenges/chat/workload.ts'], none, true);
-  expect(parts.at(-1)?.commands.join()).toMatch(/challenge check "chat"$/);
+  expect(parts.at(-1)?.commands.join()).toMatch(/challenge check --strict "chat"$/);
 });
 
 const sources = globSync('src/**/*.{ts,py}').map(toPosixPath);

@@ -16,7 +16,7 @@ const wholeProofs = [
   {
     name: 'every-challenge',
     entry: 'src/cli/challenge/check-command.ts',
-    commands: [`${lockstep} challenge check`],
+    commands: [`${lockstep} challenge check --strict`],
   },
 ];
 
@@ -109,10 +109,15 @@ function staticChecks(files: readonly string[]): Part[] {
 
 /** The proofs of the katas and challenges whose own files have changed. */
 function exerciseChecks(files: readonly string[], isWhole: boolean): Part[] {
-  const check = isWhole ? 'check' : 'check --quick';
+  const kataCheck = isWhole ? 'check' : 'check --quick';
+  const challengeCheck = isWhole ? 'check --strict' : 'check --quick';
   return [
-    ...part('katas', `${lockstep} kata ${check}`, changedFolders(files, 'katas')),
-    ...part('challenges', `${lockstep} challenge ${check}`, changedFolders(files, 'content/challenges')),
+    ...part('katas', `${lockstep} kata ${kataCheck}`, changedFolders(files, 'katas')),
+    ...part(
+      'challenges',
+      `${lockstep} challenge ${challengeCheck}`,
+      changedFolders(files, 'content/challenges'),
+    ),
   ];
 }
 

@@ -60,7 +60,7 @@ const rotatingParts = [
   rotating(part('suites', 'vitest run --project=suites'), 8, byOption),
   rotating(part('katas', `${lockstep} kata check`), 16, byKata),
   rotating(inBackground(part('challenges', `${lockstep} challenge check --quick`)), 8, byChallenge),
-  rotating(inBackground(part('challenge-mutants', `${lockstep} challenge check`)), 38, byChallenge),
+  rotating(inBackground(part('challenge-mutants', `${lockstep} challenge check --strict`)), 41, byChallenge),
   rotating(part('browser-slow', 'playwright test --project=slow'), 16, byOption),
   rotating(benchmarks, 7, byName(Object.keys(benches))),
 ];
