@@ -2,6 +2,6 @@
 export * from './awkward-data.ts';
 export type * from './handler-api.ts';
 export * from './patterns/ids.ts';
-export * from './patterns/limits.ts';
+export * from './patterns/repetition.ts';
 export * from './patterns/time.ts';
 export type * from './workload.ts';

@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import { dayMs } from '../awkward-data.ts';
 import { run, type TestWorkload } from '../handlers-fixture.ts';
 import { collidingNames } from './ids.ts';
-import { churnAtLimit, rangeEnds } from './limits.ts';
-import { crossDeadline, outageLengths, skipTo, trickle, unevenTraffic } from './time.ts';
+import { crossDeadline, skipTo, trickle, unevenTraffic } from './time.ts';
 
 const settleMs = 2_000;
 
@@ -26,18 +25,6 @@ async function timesOf(
   await run({ parts: {}, handlers: () => ({}), workload, explore: { pauseMs: 500 } });
   return times;
 }
-
-it('gives the ends of a range, and 0 only if it is inside', () => {
-  expect(rangeEnds(-90, 90)).toEqual([-90, -89, 0, 89, 90]);
-  expect(rangeEnds(1, 2)).toEqual([1, 2]);
-});
-
-it('churns without exceeding the limit', async () => {
-  const steps: string[] = [];
-  const step = (sign: string) => (index: number) => Promise.resolve(steps.push(`${sign}${index}`));
-  await churnAtLimit({ limit: 2, rounds: 2, add: step('+'), remove: step('-') });
-  expect(steps).toEqual(['+0', '+1', '-0', '+2', '-1', '+3']);
-});
 
 it.each([100, 6_000, dayMs])('skips exactly %i ms', async (ms) => {
   const times = await timesOf(async (world, mark) => {
@@ -73,12 +60,8 @@ it.each([3, 10, 25])('keeps uneven traffic just under a limit of %i', async (lim
   expect(new Set(times).size).toBeLessThan(times.length);
 });
 
-it('includes short outages', () => {
-  expect(outageLengths(4_000)).toEqual([63, 250, 1_000, 4_000]);
-});
-
 it.each(['', ':', '/'])('has different names that collide when joined with “%s”', (separator) => {
   const [one, other] = collidingNames([separator]).flat();
   expect(one).not.toEqual(other);
-  expect(one.join(separator)).toBe(other.join(separator));
+  expect(one?.join(separator)).toBe(other?.join(separator));
 });

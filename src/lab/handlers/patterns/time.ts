@@ -1,4 +1,4 @@
-/** Story patterns for deadlines, rate limits and outages. */
+/** Story patterns for deadlines, TTLs and rate limits. */
 import type { World } from '../workload.ts';
 
 type Clock = Pick<World<object>, 'now' | 'sleep' | 'skip' | 'graceMs'>;
@@ -81,11 +81,4 @@ export function unevenTraffic(
   const gapsOfWindow = weights.map((weight) => Math.ceil((periodMs * weight) / totalWeight));
   const gapsMs = Array.from({ length: windows }, () => gapsOfWindow).flat();
   return sendAfterGaps(world, gapsMs, send);
-}
-
-/** Lengths of outages, from one that an immediate retry outlasts to the longest. Each is four times the previous one. */
-export function outageLengths(longestMs: number): number[] {
-  const lengths = [longestMs];
-  for (let ms = longestMs / 4; ms >= 50; ms /= 4) lengths.unshift(Math.round(ms));
-  return lengths;
 }
