@@ -17,7 +17,7 @@ handlers:
   scanScale: 200
   invariants:
     on-time: A job is never claimed early. Within 3 s of being due, or of its lease expiring, it is claimed, cancelled or dead. Failures in your system may add 10 s.
-    exclusive-lease: For 2 s after a claim or a renewal, no other worker gets the job, and its worker can renew and complete it. A failed renewal that takes effect late may overwrite a newer one.
+    exclusive-lease: For 2 s after a claim or a renewal, no other worker gets the job, and its worker can renew and complete it.
     fencing: Each attempt has a higher token than the one before. A worker that has been replaced can neither renew nor complete.
     final: A job has at most `maxAttempts` attempts. Once it has succeeded, been cancelled or died, it stays so.
     status: '`cancel` and `status` tell the truth, also long after the job has ended. A status may be 1 s out of date.'

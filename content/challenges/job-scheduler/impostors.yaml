@@ -23,7 +23,7 @@ fixed-lease:
   from: dispatcher
   handlers:
     - { replace: 2_000;, with: 3_500; }
-    - { replace: '{ leaseUntil: Date.now() + leaseMs }', with: "{ status: 'running' }" }
+    - { replace: '{ leaseUntil }', with: "{ status: 'running' }" }
 
 endless-attempts:
   belief: A run whose lease has expired can always go back to waiting.
@@ -109,6 +109,14 @@ claim-ignores-renewal:
     - { replace: 'const { attempt, maxAttempts } =', with: 'const { attempt, maxAttempts, availableAt } =' }
     - { replace: 'attempt, availableAt: { lte: Date.now() }', with: attempt }
     - { replace: 'isClaimed = ', with: 'isClaimed = availableAt <= Date.now() && ' }
+
+renewals-in-order:
+  belief: A worker’s renewals arrive in order, so each one makes the lease longer.
+  scenario: every-fault
+  rule: exclusive-lease
+  from: timers
+  handlers:
+    - { replace: ', availableAt: { lte: availableAt }', with: '' }
 
 dead-despite-renewal:
   belief: Only a result can save a job whose last lease has expired.

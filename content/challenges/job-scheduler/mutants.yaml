@@ -1,4 +1,5 @@
 dispatcher:
+  drop guard on isExtended in renew: The guard only saves a read.
   limit db.runs.query to 20 in runOf: A one-off job has one run.
   do not await db.runs.update in endLease: The next tick finds the expired lease again.
   swallow db.runs.update in endLease: The next tick finds the expired lease again.
@@ -13,6 +14,7 @@ dispatcher:
   do not await workers.notify in queue: A run is announced at every tick until it is claimed.
   swallow workers.notify in queue: A run is announced at every tick until it is claimed.
 timers:
+  drop guard on isExtended in renew: The guard only saves a read.
   swallow db.jobs.update in claim: A refused claim sets a timer too, which announces the job again.
   limit db.jobs.query to 20 in queue: A batch has at most 20 messages.
   drop guard on jobs.length in queue: An empty notification does nothing.

@@ -20,6 +20,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have rival, early and repeated requests, workers that return just before or after their lease expires, long jobs, twelve attempts, similar IDs and empty results. Jobs are due next year, long ago, during downtime, in their hundreds, or after a thousand others have died or been cancelled. Old requests are repeated a month later.
+  about: The test cases have rival, early, repeated and reordered requests, workers that return just before or after their lease expires, long jobs, twelve attempts, and unusual IDs and results. Jobs are due next year, long ago, during downtime, in their hundreds, or after a thousand others have died or been cancelled. Old requests are repeated a month later.
   explore: { pauseMs: 1000 }
   why: A job can be claimed, renewed, completed or cancelled between your read and your write. Give each write a condition, including the write that ends an expired lease.

@@ -68,7 +68,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         await readStatus(job);
         await schedule(job);
         await work(job);
-        for (const attempt of job.attempts) {
+        // Replaced workers come last, so that no repeat repairs what they overwrite.
+        for (const attempt of job.attempts.toReversed()) {
           await renew(job, attempt);
           await complete(job, attempt);
         }

@@ -1,6 +1,7 @@
 import { dayMs, hourMs, inTurn, minuteMs, type Workload } from 'lockstep/lab';
 import type { Api, Line } from './api.ts';
 import { Agents, newFile, type LogFile, type LogLine } from './workload/agents.ts';
+import { manyKeyStories } from './workload/many-keys.ts';
 import { Readers, startOf } from './workload/readers.ts';
 import { createStories } from './workload/stories.ts';
 
@@ -106,7 +107,7 @@ const workload: Workload<Api> = (world) => {
     viewDashboard(random.chance(0.6) ? 'payments' : random.pick(services));
 
   return {
-    stories: createStories(world, agents, readers, settleMs),
+    stories: { ...createStories(world, agents, readers, settleMs), ...manyKeyStories(world, agents) },
     anyOrder: true,
     settleMs,
     async setup() {

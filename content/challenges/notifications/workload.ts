@@ -1,7 +1,8 @@
 import { atOnce, type Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
 import { createClients, marketingTopics, type Tracked } from './workload/clients.ts';
-import { edgeCaseStories, raceStories } from './workload/stories.ts';
+import { edgeCaseStories } from './workload/edge-cases.ts';
+import { raceStories } from './workload/races.ts';
 
 const campaignSizes: Record<string, number> = {
   normal: 500,

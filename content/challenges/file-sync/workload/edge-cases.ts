@@ -15,6 +15,11 @@ import { storySettleMs, weeksMs } from './model.ts';
 
 const maxFiles = 200;
 const maxChunks = 30;
+/** Every plain object has properties with these names. */
+const inheritedNames = ['constructor', '__proto__', 'toString'];
+const padding = 'drawing-'.repeat(20);
+/** These differ only in the middle or at the end. */
+const longNames = [`${padding}1${padding}1`, `${padding}2${padding}1`, `${padding}1${padding}2`];
 
 export function edgeCaseStories(world: World<Api>, clients: Clients): Record<string, Story> {
   const { home, newId, newFolder, newEdit, fail } = clients;
@@ -171,6 +176,28 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
           await saveFile(newFolder(folder), file, newChunks(1));
       },
     },
+    'IDs are long, or are names such as `constructor`': {
+      async setup() {
+        for (const id of [...inheritedNames, ...longNames]) {
+          const edit = newEdit(home, id, newChunks(1));
+          edit.input.commitId = id;
+          await save(edit);
+          await commit(edit);
+          await saveFile(newFolder(id), 'plan', newChunks(1));
+        }
+      },
+    },
+    'A commit is repeated after it has been undone': {
+      async setup() {
+        await saveFile(home, 'plan', ['logo']);
+        const undone = newEdit(home, 'plan', ['logo', 'mine']);
+        const stale = newEdit(home, 'plan', []);
+        await save(undone);
+        await saveFile(home, 'plan', ['logo']);
+        await commit(undone);
+        await commit(stale);
+      },
+    },
     'A full folder has garbage among over a thousand chunks in use': {
       async setup() {
         // The garbage comes first and last, both by hash and by age.
@@ -199,11 +226,13 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
     },
     'A file has over a thousand versions': {
       async setup() {
-        await saveFile(home, 'plan', ['logo']);
+        const first = newEdit(home, 'plan', ['logo']);
+        await save(first);
         await sync(home);
         await saveFile(home, 'budget', ['early']);
         await inTurn(longHistory, () => commit(newEdit(home, 'plan', ['logo'])));
         await saveFile(home, 'notes', ['late']);
+        await commit(first);
       },
     },
   };

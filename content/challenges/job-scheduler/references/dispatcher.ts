@@ -49,8 +49,13 @@ export default {
 
   async renew({ job, token }, { db }) {
     const { due } = await runOf(job, db);
-    const mine = { attempt: token, status: 'running' };
-    return db.runs.update({ job, due }, { leaseUntil: Date.now() + leaseMs }, { if: mine });
+    const leaseUntil = Date.now() + leaseMs;
+    // A renewal that arrives after a newer one succeeds, but must not shorten the lease.
+    const extendable = { attempt: token, status: 'running', leaseUntil: { lte: leaseUntil } };
+    const isExtended = await db.runs.update({ job, due }, { leaseUntil }, { if: extendable });
+    if (isExtended) return true;
+    const run = await runOf(job, db);
+    return run.attempt === token && run.status === 'running';
   },
 
   async complete({ job, token, result }, { db }) {

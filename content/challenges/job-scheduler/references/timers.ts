@@ -36,10 +36,13 @@ export default {
 
   async renew({ job, token }, { db, queue }) {
     const availableAt = Date.now() + leaseMs;
-    const mine = { attempt: token, state: 'pending' };
-    const isRenewed = await db.jobs.update({ job }, { availableAt }, { if: mine });
+    // A renewal that arrives after a newer one succeeds, but must not shorten the lease.
+    const extendable = { attempt: token, state: 'pending', availableAt: { lte: availableAt } };
+    const isExtended = await db.jobs.update({ job }, { availableAt }, { if: extendable });
     await setTimer(job, availableAt, queue);
-    return isRenewed;
+    if (isExtended) return true;
+    const row = (await db.jobs.get({ job }))!;
+    return row.attempt === token && row.state === 'pending';
   },
 
   async complete({ job, token, result }, { db }) {

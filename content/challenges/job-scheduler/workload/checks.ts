@@ -3,12 +3,14 @@ import type { Exchange, World } from 'lockstep/lab';
 import type { Api, Status } from '../api.ts';
 import { leaseMs, onTimeMs, recoveryMs, staleMs, type Attempt, type Job } from './model.ts';
 
+/** A handler’s clock has whole milliseconds. */
+const toleranceMs = 1;
+
 export function createChecks(world: World<Api>) {
   const hasFaults = (): boolean => world.scenario === 'crashes' || world.faults.length > 0;
 
-  /** The lease certainly lasts until then. A renewal that arrives late may overwrite a newer one. */
+  /** The lease certainly lasts until then. */
   function leasedUntil({ lease }: Attempt): number {
-    const toleranceMs = world.faults.includes('late-write') ? world.graceMs / 2 : 1;
     return lease.sentAt + leaseMs - toleranceMs;
   }
 

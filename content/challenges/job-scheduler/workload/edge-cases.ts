@@ -17,6 +17,11 @@ import { storySettleMs, type Job, type Worker } from './model.ts';
 
 const downtimeMs = 10 * minuteMs;
 const waveSize = 100;
+/** Every plain object has properties with these names. */
+const inheritedNames = ['constructor', '__proto__', 'toString'];
+const padding = 'payroll-'.repeat(20);
+/** These differ only in the middle or at the end. */
+const longNames = [`${padding}1${padding}1`, `${padding}2${padding}1`, `${padding}1${padding}2`];
 
 const repeated = (length: number, worker: Worker): Worker[] => Array.from({ length }, () => worker);
 
@@ -86,12 +91,20 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
     'A job was due at time 0': { play: () => run(newJob(0, { runAt: 0 })) },
     'IDs look alike, or contain separators': {
       play() {
-        const ids = [...lookAlikeIds.flat(), 'pay', 'pay:1', 'a|b/c#d,e_f.g h'];
+        const ids = [
+          ...lookAlikeIds.flat(),
+          ...inheritedNames,
+          ...longNames,
+          'pay',
+          'pay ',
+          'pay:1',
+          'a|b/c#d,e_f.g h',
+        ];
         return runEach(ids.map((id) => ({ id, workers: [crashes] })));
       },
     },
-    'Results are empty, or look like JSON': {
-      play: () => runEach(awkwardTexts.map((result) => ({ result }))),
+    'Results are empty or long, or look like JSON': {
+      play: () => runEach([...awkwardTexts, padding.repeat(30)].map((result) => ({ result }))),
     },
     'Workers keep claiming a job, from before it is due': {
       async play() {
@@ -132,6 +145,15 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
           });
         };
         return run(newJob(0, { workers: repeated(2, outlastsCancellation) }));
+      },
+    },
+    'A replaced worker keeps renewing after its successor has crashed': {
+      play() {
+        const keepsRenewing: Worker = async (job, attempt) => {
+          await waitFor(() => job.attempts.length > 1 || job.end !== undefined);
+          await trickle(world, { everyMs: 900, forMs: 9_000 }, () => renew(job, attempt));
+        };
+        return run(newJob(0, { workers: [keepsRenewing, crashes] }));
       },
     },
     'Two jobs use all their twelve attempts': {
@@ -203,6 +225,13 @@ export function edgeCaseStories(world: World<Api>, clients: Clients): Record<str
         await follow(job);
         isBusy = false;
       },
+    },
+    'The workers of 150 jobs crash together': {
+      async setup() {
+        await inTurn(150, () => schedule(newJob(0, { workers: [crashes] })));
+        await inTurn(4, runSchedules);
+      },
+      play: () => followFromNow(unfinishedJobs().slice(0, 10)),
     },
     // This is far above the stated load, so the scheduler gets more time for as long as it makes progress.
     'Hundreds of jobs are due in the same millisecond': {

@@ -80,6 +80,17 @@ export function raceStories(world: World<Api>, clients: Clients): Record<string,
     };
   }
 
+  /** Its second renewal can overtake its first. A rival claims the job just before the newer lease ends. */
+  const renewsTwice: Worker = async (job, attempt) => {
+    await world.race(
+      () => renew(job, attempt),
+      () => world.sleep(750).then(() => renew(job, attempt)),
+    );
+    await world.sleep(attempt.lease.sentAt + leaseMs - 150 - world.now());
+    await work(job);
+    await complete(job, attempt);
+  };
+
   const commonFaults: FaultKind[] = ['error', 'lost-response', 'cache-loss', 'replica-lag'];
 
   return {
@@ -122,6 +133,11 @@ export function raceStories(world: World<Api>, clients: Clients): Record<string,
       workers: [withUser(cancel, freezes), takes(1_500)],
     }),
     'A worker’s renewal crosses its result': duringLease(renew, complete),
+    'A renewal overtakes an earlier one': {
+      faults: ['pause', 'late-write'],
+      anyOrder: false,
+      play: () => run(newJob(0, { workers: [renewsTwice] })),
+    },
     'A result is sent twice at once': duringLease(complete, complete),
     'The status is read while a worker completes': duringLease(readStatus, complete),
     'A job is cancelled twice at once': beforeDue(cancel, cancel),

@@ -84,7 +84,7 @@ export function createRequests(world: World<Api>) {
       return false;
     }
     if (end) world.fail('final', `\`${job.id}\` was renewed after it had ended.`, [end.request, answer]);
-    else attempt.lease = answer;
+    else if (answer.sentAt >= attempt.lease.sentAt) attempt.lease = answer;
     checkAttempts(job);
     return true;
   }

@@ -1,6 +1,7 @@
 /** The stories without injected faults: unusual values, long times and many sales. */
 import {
   atOnce,
+  collidingNames,
   dayMs,
   hourMs,
   inTurn,
@@ -16,10 +17,15 @@ import type { Api } from '../api.ts';
 import { listLength, settleMs, type Shop } from './shop.ts';
 
 const maxQuantity = 10_000;
-const awkwardIds = [...lookAlikeIds.flat(), 'isbn', 'isbn:1', 'a|b/c#d,e_f.g h'];
+/** Every plain object has properties with these names. */
+const inheritedNames = ['constructor', '__proto__', 'toString'];
+const padding = 'edition-'.repeat(20);
+/** These differ only in the middle or at the end. */
+const longNames = [`${padding}1${padding}1`, `${padding}2${padding}1`, `${padding}1${padding}2`];
+const awkwardIds = [...lookAlikeIds.flat(), 'isbn', 'isbn ', 'isbn:1', 'a|b/c#d,e_f.g h'];
 
 export function edgeCaseStories(world: World<Api>, shop: Shop): Record<string, Story> {
-  const { maxAgeMs, named, newSale, sellOnce, viewList, markInitial } = shop;
+  const { maxAgeMs, named, newSale, sellOnce, viewProduct, viewList, markInitial } = shop;
 
   const sellNovels = (count: number, quantity: number): Promise<void> =>
     inTurn(count, (index) => sellOnce(`novel-${index + 1}`, quantity));
@@ -97,13 +103,31 @@ export function edgeCaseStories(world: World<Api>, shop: Shop): Record<string, S
     },
     'Sales have IDs that look alike': {
       async play() {
-        for (const saleId of awkwardIds) await newSale(named('atlas'), 1, saleId)();
+        for (const saleId of [...awkwardIds, ...inheritedNames, ...longNames])
+          await newSale(named('atlas'), 1, saleId)();
       },
     },
     'Products have IDs that look alike, or contain separators': {
       async play() {
         for (const [index, id] of [...awkwardIds, 'books'].entries())
           await sellOnce(id, index + 1, index < 8 ? 'games' : 'books');
+      },
+    },
+    'Products have long IDs, or IDs such as `constructor`': {
+      async play() {
+        await sellOnce('atlas', 1);
+        for (const id of [...inheritedNames, ...longNames]) {
+          await viewProduct(named(id));
+          await inTurn(2, () => sellOnce(id, 2));
+        }
+      },
+    },
+    'The IDs of a product and a sale look alike when they are joined': {
+      async play() {
+        for (const [index, [product, suffix]] of collidingNames().flat().entries()) {
+          const pair = Math.floor(index / 2);
+          await newSale(named(product), 1, `${suffix}${pair}`)();
+        }
       },
     },
     'Counts have from one to seven digits': {

@@ -78,6 +78,21 @@ export function raceStories(world: World<Api>, shop: Shop): Record<string, Story
       play: () =>
         world.race(() => trickle(world, { everyMs: 230, forMs: 2_000 }, () => sellOnce('atlas', 1))),
     },
+    'Sales of other products overtake a slow one': {
+      faults: ['pause'],
+      play: () =>
+        world.race(() =>
+          trickle(world, { everyMs: 230, forMs: 2_000 }, (index) => sellOnce(`novel-${index + 1}`, 1)),
+        ),
+    },
+    'A call fails for the product `constructor`': {
+      faults: ['error'],
+      play: () =>
+        world.race(async () => {
+          await newSale(named('constructor'), 2, 'toString')();
+          await lookWhenDue('constructor');
+        }),
+    },
     'Shoppers keep looking after a sale, and another sale follows': {
       setup: () => sellOnce('atlas', 1),
       faults: ['error', 'crash', 'crash-without-retry'],

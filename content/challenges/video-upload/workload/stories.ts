@@ -18,6 +18,11 @@ import { createUploaders } from './uploaders.ts';
 import { createViewers } from './viewers.ts';
 
 const realVideos = 500_000;
+/** Every plain object has properties with these names. */
+const inheritedNames = ['constructor', '__proto__', 'toString'];
+const padding = 'lessons-'.repeat(20);
+/** These differ only in the middle or at the end. */
+const longNames = [`${padding}1${padding}1`, `${padding}2${padding}1`, `${padding}1${padding}2`];
 
 export function createStories(world: World<Api>, model: Model): Record<string, Story> {
   const { boundMs, staleMs, accepted } = model;
@@ -158,7 +163,7 @@ export function createStories(world: World<Api>, model: Model): Record<string, S
     },
     'Titles are empty, long or full of separators': {
       async play() {
-        for (const title of [...awkwardTexts, 'Fractions, '.repeat(30)]) {
+        for (const title of [...awkwardTexts, '__proto__', 'Fractions, '.repeat(200)]) {
           await uploadOnce('maths', title);
           await lookAfter(2_000);
         }
@@ -169,6 +174,7 @@ export function createStories(world: World<Api>, model: Model): Record<string, S
         for (const channel of [
           ...lookAlikeIds.flat(),
           'art',
+          'art ',
           'art.1',
           'art:1',
           'a/b|c#d-e_f~g h',
@@ -177,6 +183,27 @@ export function createStories(world: World<Api>, model: Model): Record<string, S
           await uploadOnce(channel);
           await world.sleep(300);
         }
+      },
+    },
+    'Channels have long names, or names such as `constructor`': {
+      async play() {
+        for (const channel of [...inheritedNames, ...longNames]) {
+          await list(channel);
+          await uploadOnce(channel);
+          await world.sleep(300);
+        }
+      },
+    },
+    'A call fails while the channel `constructor` is read': {
+      setup: () => uploadOnce('constructor'),
+      faults: ['error'],
+      play: () => world.race(() => list('constructor')),
+    },
+    'Uploads to 150 channels wait together': {
+      async setup() {
+        await inTurn(150, (index) => uploadOnce(`class${index + 1}`));
+        // A job that takes a few uploads at each tick gets time to catch up.
+        await world.skip(0);
       },
     },
     'An upload takes almost twelve hours': {
