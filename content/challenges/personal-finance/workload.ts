@@ -2,6 +2,7 @@ import type { Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
 import { createBank } from './workload/bank.ts';
 import { edgeCases } from './workload/edge-cases.ts';
+import { extremes } from './workload/extremes.ts';
 import { latest, months, weekAgo, type Account } from './workload/model.ts';
 import { races } from './workload/races.ts';
 import { createRequests } from './workload/requests.ts';
@@ -43,7 +44,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   return {
-    stories: { ...races(world, bank), ...edgeCases(world, bank) },
+    stories: { ...races(world, bank), ...edgeCases(world, bank), ...extremes(world, bank) },
     anyOrder: true,
     async setup() {
       for (const account of accounts.values()) {
@@ -78,7 +79,8 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     thirdParties: { bank: { statement: bank.getStatement } },
     settleMs: isSearch ? limitMs : isTroubled ? limitMs + 2_000 : 2 * limitMs + 2_000,
     async audit() {
-      for (const own of users.slice(0, 100)) for (const month of monthsOf(own)) await check(own, month);
+      for (const own of isSearch ? users : users.slice(0, 100))
+        for (const month of monthsOf(own)) await check(own, month);
       if (isSearch) await repeatFailedRequests();
     },
   };

@@ -6,7 +6,7 @@ export interface Section {
 
 /**
  * Any one to four seats of one section. The fan's app creates the unique ID `order`, and repeats it in a retry. IDs are
- * case-sensitive, and consist of letters, digits and hyphens.
+ * case-sensitive, and consist of up to 64 letters, digits and hyphens.
  */
 export interface Order extends Section {
   order: string;

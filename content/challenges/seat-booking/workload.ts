@@ -61,6 +61,19 @@ const workload: Workload<Api, ThirdParties> = (world) => {
       await hold(newFan(block, input.seats));
   }
 
+  /** The idempotency key of a refunded charge still returns its ID, however late the order is repeated. */
+  async function repeatRefundedOrders(): Promise<void> {
+    const refunded = fans.filter(({ charges }) => charges.some(({ isRefunded }) => isRefunded));
+    if (refunded.length === 0) return;
+    await world.skip(400 * dayMs);
+    for (const fan of refunded) {
+      await hold(fan);
+      await checkout(fan);
+    }
+    await world.skip(0);
+    for (const fan of refunded) checkPayment(fan);
+  }
+
   return {
     stories: { ...races(world, venue), ...edgeCases(world, venue) },
     anyOrder: true,
@@ -105,6 +118,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
         checkPayment(fan);
       }
       await holdSeatsOf(all);
+      if (isSearch && world.faults.length === 0) await repeatRefundedOrders();
     },
   };
 };

@@ -1,6 +1,6 @@
 /**
  * The caller creates the IDs of payments and refunds, and no two of them are equal. All IDs are case-sensitive, and
- * consist of letters, digits and hyphens. `cents` is a positive integer.
+ * consist of up to 64 letters, digits and hyphens. `cents` is a positive integer.
  */
 export interface Payment {
   seller: string;

@@ -1,6 +1,7 @@
 import { dayMs, longHistory, type Workload } from 'lockstep/lab';
 import type { Api, ThirdParties, Webhook } from './api.ts';
 import { edgeCases } from './workload/edge-cases.ts';
+import { extremes } from './workload/extremes.ts';
 import { createMarketplace } from './workload/marketplace.ts';
 import { hasOutcome, isDue, refundedCents, type Sale } from './workload/model.ts';
 import { races } from './workload/races.ts';
@@ -51,7 +52,11 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   return {
-    stories: { ...races(world, marketplace), ...edgeCases(world, marketplace) },
+    stories: {
+      ...races(world, marketplace),
+      ...edgeCases(world, marketplace),
+      ...extremes(world, marketplace),
+    },
     anyOrder: true,
     async setup() {
       if (isRush) await loadHistory('old-shop', longHistory / 2);

@@ -1,6 +1,7 @@
 /**
  * Every URL has the form `https://host/path`, perhaps with a query and a fragment. Two URLs are the same if they differ
- * only in the case of the host, in the fragment, or in query parameters whose names start with `utm_`.
+ * only in the case of the host, in the fragment, or in query parameters whose names start with `utm_`. A URL has up to
+ * 500 characters.
  */
 export type Url = string;
 

@@ -11,11 +11,12 @@ const monthOf = (date: string): string => date.slice(0, 7);
 
 /** A row of `months`, computed from scratch, so that doing it twice changes nothing. */
 function summarise(user: string, month: string, rows: Spending[]) {
-  const totals: Record<string, number> = {};
+  const sums = new Map<string, number>();
   for (const row of rows.filter(({ date }) => monthOf(date) === month)) {
     const category = row.override ?? row.category;
-    totals[category] = (totals[category] ?? 0) + row.cents;
+    sums.set(category, (sums.get(category) ?? 0) + row.cents);
   }
+  const totals = Object.fromEntries(sums);
   return { user, month, totals };
 }
 

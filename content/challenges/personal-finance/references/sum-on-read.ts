@@ -27,13 +27,13 @@ export default {
     // The choices for a transaction come in the order of their times, so the map keeps the last.
     const chosen = new Map(overrides.map(({ id, category }) => [id, category]));
     const replaced = new Set(rows.map(({ replaces }) => replaces));
-    const totals: Record<string, number> = {};
+    const sums = new Map<string, number>();
     for (const row of rows) {
       if (replaced.has(row.id)) continue;
       const category = chosen.get(row.id) ?? row.category;
-      totals[category] = (totals[category] ?? 0) + row.cents;
+      sums.set(category, (sums.get(category) ?? 0) + row.cents);
     }
-    return totals;
+    return Object.fromEntries(sums);
   },
 
   async recategorise({ user, id, date, category }, { db }) {

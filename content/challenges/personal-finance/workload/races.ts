@@ -128,5 +128,14 @@ export function races(world: World<Api>, bank: Bank): Record<string, Story> {
           if (await move(first())) await world.sleep(300).then(() => move(first()));
         }),
     },
+    'A user undoes a change of category at once': {
+      setup: open,
+      faults: delays,
+      play: () =>
+        world.race(async () => {
+          const original = latest(first().categories).value;
+          if (await move(first())) await world.sleep(300).then(() => move(first(), 1, original));
+        }),
+    },
   };
 }

@@ -164,5 +164,24 @@ export function geography(world: World<Api>, city: City): Record<string, Story> 
         for (const each of rides.values()) await end(each);
       },
     },
+    'A driver goes offline, and returns to the same spot': withDrivers([], async () => {
+      const driver = newDriver(corner);
+      await report(driver);
+      await world.sleep(2 * staleMs);
+      const ride = await findDriver(newRide(corner), moveOnMs);
+      onPhone(drive(driver));
+      await waitFor(() => hasDriver(ride));
+    }),
+    'A driver crosses the edge of a cell, and turns back': withDrivers([], async () => {
+      const pickup = district(6);
+      const driver = newDriver(pickup);
+      for (const east of [20, -20, 20]) {
+        driver.position = shifted(pickup, east);
+        await Promise.all([report(driver), world.sleep(reportMs)]);
+      }
+      onPhone(drive(driver));
+      await world.sleep(staleMs);
+      await findDriver(newRide(pickup));
+    }),
   };
 }

@@ -15,6 +15,13 @@ import {
 } from './model.ts';
 import { createScenes } from './scenes.ts';
 
+/** IDs of the greatest length, which differ only in the middle or at the end. */
+const longIds = ['aa', 'ba', 'ab'].map(
+  ([middle, last]) => `${'x'.repeat(31)}${middle}${'x'.repeat(31)}${last}`,
+);
+/** Every plain object seems to have these keys. */
+const inheritedNames = ['constructor', 'toString', 'valueOf'];
+
 export function lifecycles(world: World<Api>, city: City): Record<string, Story> {
   const { drivers, rides, waitFor, newDriver, newRide, report, request, accept, end, findDriver } = city;
   const { hail, untilKnown, park, withDrivers, onTheStreet, withOffer, afterOffer } = createScenes(
@@ -37,6 +44,15 @@ export function lifecycles(world: World<Api>, city: City): Record<string, Story>
     await request(newRide(corner, [], 'ann'));
     await world.skip(0);
   }
+
+  /** Each ID names a driver, a rider and a ride. The first ride has to ask every driver. */
+  const withIds = (ids: string[]): Story =>
+    withDrivers([], async () => {
+      for (const [index, id] of ids.entries()) park(shifted(corner, 100 * index), id);
+      await untilKnown();
+      const ignoredByOthers = ids.slice(1).map(() => never);
+      for (const id of ids) await findDriver(newRide(corner, id === ids[0] ? ignoredByOthers : [], id, id));
+    });
 
   return {
     'A driver accepts while the next one ignores the ride': afterOffer(async (offer) => {
@@ -193,5 +209,24 @@ export function lifecycles(world: World<Api>, city: City): Record<string, Story>
       await untilKnown();
       for (const id of ids) await findDriver(newRide(corner, [], `${id}-rider`, `${id}-ride`));
     }),
+    'IDs are names that every JavaScript object inherits': withIds(inheritedNames),
+    'IDs have 64 characters': withIds(longIds),
+    'The only driver ignores a ride, and completes another': withDrivers([corner], () =>
+      withOffer(async () => {
+        await end(await hail());
+        await world.sleep(2 * moveOnMs);
+      }),
+    ),
+    'The only driver ignores a ride, and is back two days later': {
+      async setup() {
+        await report(newDriver(corner));
+        await request(newRide(corner, [never]));
+        await world.skip(2 * dayMs);
+      },
+      ...withDrivers([], async () => {
+        city.onPhone(city.drive(drivers.get('driver-1') as Driver));
+        await world.sleep(2 * moveOnMs);
+      }),
+    },
   };
 }

@@ -6,6 +6,12 @@ import { createRequests } from './requests.ts';
 
 /** An order is settled this long after its last request. */
 const settleMs = 10_000;
+/** IDs of the greatest length, which differ only in the middle or at the end. */
+const longIds = ['aa', 'ba', 'ab'].map(
+  ([middle, last]) => `${'x'.repeat(31)}${middle}${'x'.repeat(31)}${last}`,
+);
+/** Every plain object seems to have these keys. */
+const inheritedNames = ['constructor', 'toString', 'valueOf'];
 
 export function edgeCases(world: World<Api>, venue: Venue): Record<string, Story> {
   const { staleMs, stadium, fans, putOnSale, newFan } = venue;
@@ -90,6 +96,11 @@ export function edgeCases(world: World<Api>, venue: Venue): Record<string, Story
       fan.slowMs = slowChargeMs;
       await Promise.all([buy(fan), world.sleep(5_000).then(() => hold(newFan(section, [2])))]);
       await world.sleep(settleMs + world.graceMs);
+      // Many other orders lose their seats meanwhile.
+      await inTurn(3, async () => {
+        for (const seat of seatNumbers.slice(40)) await hold(newFan(section, [seat]));
+        await untilExpired();
+      });
       // If the charge was refunded, its idempotency key still returns its ID.
       await hold(fan);
       await checkout(fan);
@@ -164,6 +175,32 @@ export function edgeCases(world: World<Api>, venue: Venue): Record<string, Story
           await Promise.all([buy(declined), buy(paid)]);
           await Promise.all([checkout(paid), buy(late), hold(gone)]);
         });
+      },
+    },
+    'A refused hold is repeated': onSale(async () => {
+      const rival = newFan(section, [2]);
+      const fan = newFan(section, [1, 2]);
+      await hold(rival);
+      await inTurn(2, () => hold(fan));
+      await checkout(rival);
+      await hold(fan);
+    }),
+    'IDs are long, or are names that every JavaScript object inherits': {
+      async setup() {
+        const ids = [...inheritedNames, ...longIds];
+        const events = ids.flatMap((id) => newEvent(id, 1));
+        await putOnSale([section, ...events]);
+        for (const [index, id] of ids.entries())
+          await buy(newFan(section, [index + 1], { order: id, card: id }));
+        for (const [index, block] of events.entries()) await buy(newFan(block, [1, index + 2]));
+      },
+    },
+    'Holds expire in all 50 sections at once': {
+      async setup() {
+        const sections = newEvent('big-concert', 50);
+        await putOnSale(sections);
+        for (const block of sections) for (const seat of [1, 2, 3]) await hold(newFan(block, [seat]));
+        await world.skip(0);
       },
     },
   };

@@ -38,7 +38,13 @@ export function createRequests(world: World<Api>, venue: Venue) {
     const rivals = rivalsOf(fan);
     // An attempt that crashed may have held some seats, even if the next one is refused.
     if (output === true || isTroubled()) fan.freeAt = Math.max(fan.freeAt, answeredAt + holdMs);
-    // Nobody waits for the answer to a hold that a checkout has overtaken.
+    for (const { seat, rival } of rivals)
+      if (output === true && rival.booked && rival.booked.answeredAt < sentAt)
+        world.fail('sold-once', `An order was given a hold on ${seat}, which was sold.`, [
+          rival.booked,
+          answer,
+        ]);
+    // A hold that a checkout has overtaken promises nothing more.
     if (fan.hasCheckedOut) return false;
     if (output !== true) {
       const isLateRepeat = fan.held !== undefined && answeredAt >= fan.firstHoldAt + holdMs;
@@ -52,12 +58,7 @@ export function createRequests(world: World<Api>, venue: Venue) {
     fan.held ??= answer;
     if (!hasCrashes) fan.keepsUntil = fan.firstHoldAt + holdMs - 1;
     for (const { seat, rival } of rivals) {
-      if (rival.booked && rival.booked.answeredAt < sentAt)
-        world.fail('sold-once', `An order was given a hold on ${seat}, which was sold.`, [
-          rival.booked,
-          answer,
-        ]);
-      else if (rival.held && answeredAt < Math.min(keptUntil(rival), keptUntil(fan)))
+      if (rival.held && answeredAt < Math.min(keptUntil(rival), keptUntil(fan)))
         world.fail('exclusive-hold', `Two orders held ${seat} at the same time.`, [rival.held, answer]);
       else if (rival.held && rival.held.answeredAt < sentAt && answeredAt < keptUntil(rival))
         world.fail('exclusive-hold', `A repeated hold returned true, although another order held ${seat}.`, [

@@ -91,6 +91,18 @@ export function races(world: World<Api>, marketplace: Marketplace): Record<strin
         ),
       ),
     ),
+    // The refunded amount returns to its old value while a call is held up.
+    'A refund’s failure is reported twice, and an equal refund follows': {
+      faults: ['pause', 'late-write'],
+      anyOrder: false,
+      ...duringRefund((sale, repayment) => {
+        const failure = addFact(repayment, 'refund-failed');
+        return world.race(
+          () => deliver(repayment, failure),
+          () => deliver(repayment, failure).then(() => refundAndReport(sale, 700, 'refund-succeeded')),
+        );
+      }),
+    },
     'A refund fails while it is repeated': withDelaysOnly(
       duringRefund((sale, repayment) =>
         world.race(

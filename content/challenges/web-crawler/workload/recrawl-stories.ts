@@ -1,5 +1,5 @@
 /** The stories in which the crawler returns to a site, a day or weeks later. */
-import { hourMs, minuteMs, type Story, type World } from 'lockstep/lab';
+import { dayMs, hourMs, minuteMs, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import { weekMs, type Crawl } from './crawl.ts';
 import type { Operator } from './operator.ts';
@@ -18,6 +18,15 @@ export function createRecrawlStories(
     await operator.seed(home);
     await operator.read(home);
     await world.skip(dueAt - world.now() - 20_000);
+  }
+
+  /** After `crawlLastWeek`: crawls the site again, and skips to shortly before its third crawl. */
+  async function crawlSecondWeek(site: Site): Promise<void> {
+    const dueAt = world.now() + weekMs;
+    crawl.publish('a.example', site);
+    await world.skip(10_000);
+    await operator.crawlInAdvance([]);
+    await world.skip(dueAt - world.now() - 10_000);
   }
 
   async function recrawl(site: Site): Promise<void> {
@@ -79,15 +88,34 @@ export function createRecrawlStories(
     'A trap is recrawled in the next two weeks': {
       async setup() {
         await crawlLastWeek(calendar());
-        const dueAt = world.now() + weekMs;
-        await world.skip(10_000);
-        await operator.crawlInAdvance([]);
-        await world.skip(dueAt - world.now() - 10_000);
+        await crawlSecondWeek(calendar());
       },
       async play() {
         await recrawl(calendar());
         await world.sleep(30_000);
       },
+    },
+    'Pages change or vanish, and are as before a week later': {
+      async setup() {
+        await crawlLastWeek(catalogue(['/gone', '/empty']));
+        await crawlSecondWeek({ pages: { '/': { text: 'Sale' }, '/empty': { text: '' } } });
+        for (const url of crawl.urls.keys()) await operator.read(url);
+      },
+      play: () => recrawl(catalogue(['/gone', '/empty'])),
+    },
+    'A stored page and a robots.txt answer 503 for 40 days': {
+      async setup() {
+        await crawlLastWeek(catalogue());
+        crawl.publish('a.example', { pages: { '/': { failures: Infinity } } });
+        await operator.seed(crawl.publish('b.example', { ...catalogue(), robotsFailures: Infinity }));
+        await operator.crawlInAdvance([]);
+        await world.skip(40 * dayMs);
+        await operator.crawlInAdvance([]);
+        await operator.read(home);
+        for (const host of ['a.example', 'b.example']) crawl.publish(host, catalogue());
+        await operator.crawlInAdvance([]);
+      },
+      play: () => recrawl(catalogue()),
     },
   };
 }

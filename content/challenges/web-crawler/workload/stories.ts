@@ -1,5 +1,14 @@
 /** The stories about the first crawl of a site. */
-import { atOnce, awkwardTexts, hourMs, lookAlikeTexts, minuteMs, type Story, type World } from 'lockstep/lab';
+import {
+  atOnce,
+  awkwardTexts,
+  hourMs,
+  lookAlikeTexts,
+  minuteMs,
+  trickle,
+  type Story,
+  type World,
+} from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import type { Crawl } from './crawl.ts';
 import type { Operator } from './operator.ts';
@@ -193,6 +202,61 @@ export function createStories(world: World<Api>, crawl: Crawl, operator: Operato
         const site = calendar();
         site.pages['/?month=19'] = { failures: 2 };
         await crawlSite(site);
+      },
+    },
+    'URLs and texts are long, and differ in one character': {
+      async play() {
+        const half = 'x'.repeat(240);
+        const paths = [`/${half}a${half}a`, `/${half}b${half}a`, `/${half}a${half}b`];
+        for (const host of numbered(`${'x'.repeat(63)}.shop-`, 2))
+          await operator.seed(crawl.publish(`${host}.example`, catalogue()));
+        await crawlSite(catalogue(paths));
+      },
+    },
+    'Hosts, paths and queries have unusual names': {
+      async play() {
+        const inherited = ['/constructor', '/__proto__', '/?constructor=1', '/?__proto__=1'];
+        const similar = [
+          '/?a=1&b=2',
+          '/?b=2&a=1',
+          '/?a=1&a=2',
+          '/?a=b',
+          '/?a=B',
+          '/?UTM_id=1',
+          '/a/b',
+          '/a%2Fb',
+          '/utm_a',
+        ];
+        const site = catalogue([...inherited, ...similar]);
+        site.pages['/constructor'] = { links: [crawl.publish('constructor', catalogue()), '/a/b#top?id=1'] };
+        await crawlSite(site);
+      },
+    },
+    'A robots.txt has 120 rules': {
+      play: () =>
+        crawlSite({
+          ...catalogue(['/1/a', '/120/a', '/121/a']),
+          disallow: numbered('/', 120).map((path) => `${path}/`),
+        }),
+    },
+    'A page is seeded again and again while it answers 503': {
+      async play() {
+        crawl.publish('a.example', { pages: { '/': { failures: 2 } } });
+        await trickle(world, { everyMs: 900, forMs: 20_000 }, () => operator.seed(home));
+        await operator.awaitPages();
+      },
+    },
+    // Calls take no time in a setup, so this tests whether every host is reached, and not how fast.
+    'Two pages link to 120 new hosts': {
+      async setup() {
+        const homes = numbered('shop-', 120).map((name) => crawl.publish(`${name}.example`, catalogue()));
+        crawl.publish('a.example', { pages: { '/': { links: homes.slice(0, 60) } } });
+        crawl.publish('b.example', { pages: { '/': { links: homes.slice(60) } } });
+        await operator.crawlInAdvance([home, otherHome]);
+      },
+      async play() {
+        crawl.startTiming();
+        await operator.awaitPages();
       },
     },
   };
