@@ -38,6 +38,6 @@ failover:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have up to ten members who write at once, repeated requests, receipts from two devices, phones that keep syncing, pages from every position, a message to every chat, long and similar IDs, empty and long texts, a chat with over a thousand messages, and a retry after a year.
+  about: The test cases have up to ten members who write at once, repeated requests, receipts from two devices, phones that keep syncing, pages from every position, a message to every chat, long, similar and unusual IDs, empty and long texts, a chat with over a thousand messages, and a retry after a year.
   explore: { pauseMs: 500 }
   why: Any write may happen twice, late or not at all. The number, the message and the record that a push is due must be stored together, and a late write must not move a counter or a read position backwards.

@@ -8,6 +8,6 @@ launch:
 
 every-fault:
   title: Every fault at every call
-  about: In the test cases, users make changes at the same time, repeat them and undo them. A list is read throughout a change, IDs are similar or very large, a friendship lasts for years, and a user with 1,200 friends replaces some.
+  about: In the test cases, users make changes at the same time, repeat them and undo them. A list is read throughout a change, 200 friendships start together, IDs are similar or very large, a friendship lasts for years, and a user with 1,200 friends replaces some.
   explore: { pauseMs: 500 }
   why: A crash or another request can come between two writes, even between the rows of one `put`. If a friendship is stored twice, change both copies in one `db.transaction`. Await it, and let its error fail the request.

@@ -1,6 +1,7 @@
 import type { Workload } from 'lockstep/lab';
 import type { Api, Pair } from './api.ts';
-import { dataStories, raceStories } from './workload/stories.ts';
+import { dataStories } from './workload/data-stories.ts';
+import { raceStories } from './workload/race-stories.ts';
 import { createUsers, settleMs } from './workload/users.ts';
 
 const workload: Workload<Api> = (world) => {

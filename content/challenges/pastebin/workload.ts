@@ -44,6 +44,10 @@ const workload: Workload<Api> = (world) => {
     async audit() {
       if (!world.isSearch) checkIds();
       for (const paste of pastes.slice(-500)) await view(paste);
+      if (!world.isSearch) return;
+      // A clean-up with a grace period must not take a text that is still in use.
+      await world.skip(month / 2);
+      for (const paste of pastes.slice(-5)) await view(paste);
     },
   };
 };

@@ -1,5 +1,6 @@
 import { atOnce, hourMs, inTurn, minuteMs, type Workload } from 'lockstep/lab';
 import type { Api, ThirdParties } from './api.ts';
+import { dataStories } from './workload/data-stories.ts';
 import { delayMs, pageSize, SearchIndex, urlAt } from './workload/search-index.ts';
 import { createStories } from './workload/stories.ts';
 import { Users } from './workload/users.ts';
@@ -76,7 +77,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
   }
 
   return {
-    stories: createStories(world, index, users, settleMs),
+    stories: { ...createStories(world, index, users, settleMs), ...dataStories(world, users) },
     anyOrder: true,
     settleMs,
     thirdParties: { index: { search: { run: (input, cause) => index.search(input, cause) } } },

@@ -35,7 +35,7 @@ cache-unreachable:
 
 cache-stays-down:
   title: The cache stays down
-  about: Every call to a cache fails for 20 s. One account floods the API, and another stays just within its limit.
+  about: Every call to a cache fails for 20 s. Two accounts flood the API, and others stay within their limit. Some have similar or unusual names.
   load: 0.02
   seconds: 20
   faults: [{ does: err, kind: cache, atMs: 0, forMs: 20000 }]

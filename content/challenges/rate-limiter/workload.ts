@@ -44,6 +44,15 @@ const workload: Workload<Api> = (world) => {
     await trickle(world, { everyMs: 30, forMs: 4_000 }, () => request('second-script'));
   }
 
+  /** A fallback must keep names apart as well as the shared counters do. */
+  async function useUnusualNames(): Promise<void> {
+    if (scenario !== 'cache-stays-down') return;
+    await world.sleep(2_000);
+    for (const name of ['Broken-Script', 'broken-script:2', 'constructor'])
+      await trickle(world, { everyMs: 300, forMs: 1_500 }, () => request(name));
+    await trickle(world, { everyMs: 12, forMs: 4_000 }, () => request('__proto__'));
+  }
+
   /** These callers test the limits from both sides. Ordinary ones stay far below them. */
   function startBusyCallers(): Promise<unknown> {
     hasStarted = true;
@@ -51,6 +60,7 @@ const workload: Workload<Api> = (world) => {
     return Promise.all([
       exceedLimit(),
       exceedLimitAfterRecovery(),
+      useUnusualNames(),
       trickle(world, { everyMs: 125, forMs: 7_000 }, shop),
       unevenTraffic(world, { limit: requestsPerSecond, windowMs: 1_000, windows }, () =>
         request('uneven-shop'),

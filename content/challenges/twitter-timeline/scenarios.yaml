@@ -41,6 +41,6 @@ restarts:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have cold and warm timelines, users who keep reading, repeated requests, posts that arrive out of order or are over a year old, similar names, very large IDs, accounts with any number of followers, dozens of celebrities, and a user who follows over a thousand accounts.
+  about: The test cases have cold and warm timelines, users who keep reading, repeated requests, posts that arrive out of order or are over a year old, a burst of posts, similar and unusual names, very large IDs, accounts with any number of followers, dozens of celebrities, and a user who follows over a thousand accounts.
   explore: { pauseMs: 500 }
   why: Acknowledge a post or a message only when its work is done or stored. A failed read is not an empty list, and a query with a `limit` may not have returned everything.

@@ -19,6 +19,8 @@ const maxMembers = 10;
 const maxTextLength = 1_000;
 /** Two IDs that become equal if only their first or last 256 characters are kept. */
 const longIds = ['1', '2'].map((middle) => 'x'.repeat(256) + middle + 'x'.repeat(256));
+/** IDs that every plain object has as properties, or that trimming or normalisation would change. */
+const unusualIds = ['constructor', '__proto__', 'toString', '', ' 3', '3 ', 'é', 'e\u0301'];
 
 export function dataStories(world: World<Api>, phones: Phones): Record<string, Story> {
   const { staleMs, create, send, say, readPage, markRead, countUnread } = phones;
@@ -88,6 +90,13 @@ export function dataStories(world: World<Api>, phones: Phones): Record<string, S
           for (const clientId of clientIds) await send(chat, write(chat, sender, 'ok', clientId));
         }
         for (const draft of draftsOf(chat).toReversed()) await send(chat, draft);
+      },
+    },
+    'Messages have unusual client IDs and texts': {
+      async setup() {
+        await create(family);
+        for (const id of unusualIds) await send(family, write(family, ann, id, id));
+        for (const draft of draftsOf(family)) await send(family, draft);
       },
     },
     'Read receipts are repeated, and arrive out of order': {

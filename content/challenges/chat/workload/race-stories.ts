@@ -7,6 +7,7 @@ import type { Phones } from './phones.ts';
 export function raceStories(world: World<Api>, phones: Phones): Record<string, Story> {
   const { staleMs, chats, create, send, say, readPage, markRead, countUnread } = phones;
   const family = newChat(1);
+  const smallChats = [1, 2, 3, 4, 5, 6].map((id) => newChat(id, [ann, ben]));
 
   /** A story that starts after Ann has written three messages. */
   const inConversation = (play: () => Promise<unknown>): Story => ({
@@ -44,6 +45,15 @@ export function raceStories(world: World<Api>, phones: Phones): Record<string, S
     if (!chats.has(family.id)) return;
     await say(family, ann);
     await catchUp(ben);
+  }
+
+  /** The messages span a second, so that a scheduled job runs while one of them is held up. */
+  async function writeToSmallChats(): Promise<void> {
+    const sending = smallChats.map(async (chat, index) => {
+      await world.sleep(200 * index);
+      await say(chat, ann);
+    });
+    await Promise.all(sending);
   }
 
   return {
@@ -133,6 +143,11 @@ export function raceStories(world: World<Api>, phones: Phones): Record<string, S
         },
       );
     }),
+    'A message is overtaken by those of other chats': {
+      faults: ['pause'],
+      setup: () => Promise.all(smallChats.map(create)),
+      play: () => world.race(writeToSmallChats),
+    },
     'A member writes while a job pushes the previous message': orderStory(() =>
       world.race(
         async () => {

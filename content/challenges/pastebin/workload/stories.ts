@@ -27,6 +27,9 @@ const maxTtlMs = 3_650 * dayMs;
 /** Texts that a decoder, a normalisation or an escape would change. */
 const fragileTexts = ['\uFEFFa', 'a\u0000b', 'e\u0301', '<a href="?b&amp;c">100%</a> \\n $&'];
 
+/** Every plain object has properties with these names. */
+const inheritedNames = ['constructor', '__proto__', 'toString'];
+
 /** The sizes in kB at which a design may change how it stores a text. */
 const roundSizes = [1, 2, 4, 8, 10, 16, 20, 32, 50, 64, 100, 128, 200, 256, 300, 400, 512];
 
@@ -99,9 +102,9 @@ export function createStories(world: World<Api>, visitors: Visitors): Record<str
     },
     'Unusual and nearly equal texts': {
       async setup() {
-        for (const text of [...awkwardTexts, ...fragileTexts, ...lookAlikeTexts.flat()])
+        for (const text of [...awkwardTexts, ...fragileTexts, ...inheritedNames, ...lookAlikeTexts.flat()])
           await createAndOpen(text);
-        await viewUnknown('constructor');
+        for (const name of inheritedNames) await viewUnknown(name);
       },
     },
     'Texts have every size': {
@@ -109,6 +112,9 @@ export function createStories(world: World<Api>, visitors: Visitors): Record<str
         const log = numberedLines(largeLength);
         const lengths = roundSizes.flatMap((size) => [size * 1_000, size * 1_024]);
         for (const length of [...lengths, largeLength]) await create(month, log.slice(0, length));
+        // Each of these differs from the whole log in one character.
+        for (const at of [345_678, largeLength - 1])
+          await create(month, `${log.slice(0, at)}!${log.slice(at + 1)}`);
         await create(month, 'é🙂'.repeat(100_000));
       },
     },
@@ -124,6 +130,7 @@ export function createStories(world: World<Api>, visitors: Visitors): Record<str
           await viewUnknown(id.slice(0, at) + typo + id.slice(at + 1));
         }
         await viewUnknown(id.slice(0, -1));
+        await viewUnknown(`${id}2`);
       },
     },
     'Pastes expire at once': {
@@ -148,6 +155,17 @@ export function createStories(world: World<Api>, visitors: Visitors): Record<str
           const due = pastes.filter(({ liveUntil }) => Math.abs(liveUntil - at) < minuteMs);
           const viewDue = (): Promise<void> => viewEach(due);
           await crossDeadline(world, { at, settleMs, earlyMs: 100, before: viewDue, after: viewDue });
+        }
+      },
+    },
+    'A text is pasted again before and after its earlier pastes expire': {
+      async setup() {
+        for (const gapMs of [0.6 * dayMs, 0.6 * dayMs, dayMs + minuteMs, 0.9 * dayMs, month, 0.9 * dayMs]) {
+          await create(dayMs, 'A recipe');
+          await create(dayMs, largeText('A book. '));
+          await world.skip(gapMs);
+          // A second view of an expired paste must not release a shared text again.
+          await inTurn(2, () => viewEach(pastes));
         }
       },
     },

@@ -1,40 +1,8 @@
-/** The stories of the search. They read during `play`, because the audit would find each instance's memory empty. */
-import {
-  hourMs,
-  inTurn,
-  longHistory,
-  lookAlikeIds,
-  minuteMs,
-  skipTo,
-  trickle,
-  type Story,
-  type World,
-} from 'lockstep/lab';
+/** The stories about races and time limits. They read during `play`, because the audit would find each instance's memory empty. */
+import { hourMs, inTurn, minuteMs, skipTo, trickle, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import { delayMs, pageSize, reuseMs, urlAt, type SearchIndex } from './search-index.ts';
 import type { Users } from './users.ts';
-
-const longWord = 'x'.repeat(98);
-const similarQueries = [
-  ['paris to rome', 'rome to paris', 'paris rome'],
-  ['c', 'c++', 'c#', '"c"'],
-  ['a b', 'ab', 'a-b', 'a_b', 'a:b', 'a+b', 'a a b'],
-  ['café', 'cafe', 'cafes', '世界', '日本'],
-  ['constructor', '__proto__', 'null', '0'],
-  [`${longWord} 1 ${longWord}`, `${longWord} 2 ${longWord}`, `${longWord} 2 ${longWord}y`],
-  lookAlikeIds.flat(),
-].flat();
-
-/** Some are equal if the query and the page are joined carelessly. */
-const similarPages = [
-  ['1', 11],
-  ['11', 1],
-  ['1', 1],
-  ['1', 2],
-  ['1:2', 1],
-  ['1 2', 1],
-  ['1', 100],
-] as const;
 
 export function createStories(
   world: World<Api>,
@@ -54,13 +22,6 @@ export function createStories(
   async function searchWhenDue(): Promise<void> {
     await users.waitUntilDue();
     await inTurn(2, search);
-  }
-
-  /** Stores answers, and reads them back after a restart. */
-  async function twice(searchAll: () => Promise<unknown>): Promise<void> {
-    await searchAll();
-    await world.skip(0);
-    await searchAll();
   }
 
   return {
@@ -106,6 +67,21 @@ export function createStories(
         await users.waitUntilDue();
         await search();
         await searchOther();
+      },
+    },
+    'The first search after a restart finds a removed page': {
+      async setup() {
+        await search();
+        await removeFirst();
+        await world.skip(0);
+      },
+      play: () => world.race(search, search),
+    },
+    'Two users get a partial answer': {
+      async play() {
+        index.shardReturnsAt = Infinity;
+        await world.race(search, search);
+        await searchWhenDue();
       },
     },
     'An answer has expired': {
@@ -161,8 +137,32 @@ export function createStories(
     'An expired answer is replaced, and used again': {
       setup: () =>
         inTurn(3, async () => {
-          await twice(() => Promise.all([search(), users.search('nonsense')]));
-          await world.skip(hourMs);
+          for (const gapMs of [0, hourMs]) {
+            await Promise.all([search(), users.search('nonsense')]);
+            await world.skip(gapMs);
+          }
+        }),
+    },
+    'An answer loses a page, and then expires': {
+      async setup() {
+        await search();
+        await world.skip(29 * minuteMs);
+        await removeFirst();
+        await world.skip(0);
+        await search();
+        await world.skip(31 * minuteMs);
+        await search();
+      },
+    },
+    'Queries find the same pages for hours, while some are removed': {
+      setup: () =>
+        inTurn(pageSize, async (round) => {
+          const searchBoth = (): Promise<unknown> => Promise.all([search(), users.search(`bikes ${round}`)]);
+          await searchBoth();
+          await world.skip(23 * minuteMs);
+          await users.remove(urlAt('bikes', round + 1));
+          await world.skip(0);
+          await searchBoth();
         }),
     },
     'Answers with a removed page are next read up to an hour later': {
@@ -178,51 +178,6 @@ export function createStories(
           await advanceTo(start + minutes * minuteMs);
           await users.search(`bikes ${minutes}`);
         }
-      },
-    },
-    'Queries and pages look alike': {
-      async setup() {
-        await twice(async () => {
-          for (const query of similarQueries) await users.search(query);
-          for (const [query, page] of similarPages) await users.search(query, page);
-        });
-        await users.search('  PARIS   to  Rome ');
-        await users.search('CAFÉ');
-      },
-      play: () => Promise.all([1, 2, 100].map((page) => users.search('bikes', page))),
-    },
-    'Similar URLs and a whole page of results are removed': {
-      async setup() {
-        const searchPages = (): Promise<unknown> =>
-          Promise.all([1, 2, 100].map((page) => users.search('bikes', page)));
-        await searchPages();
-        await users.search('boats');
-        await inTurn(2, removeFirst);
-        await users.remove(urlAt('bikes', 2).replace('bikes', 'Bikes'));
-        await users.remove(`${urlAt('bikes', 3)}?print`);
-        await users.remove(urlAt('bikes', 100 * pageSize));
-        await inTurn(pageSize, (at) => users.remove(urlAt('bikes', pageSize + at + 1)));
-        await world.skip(0);
-        await searchPages();
-        await users.search('boats');
-      },
-    },
-    'Over a thousand pages are removed': {
-      async setup() {
-        const queries = Array.from({ length: longHistory / pageSize }, (_, at) => `spam${at}`);
-        for (const query of queries) await users.search(query);
-        for (const query of queries) await inTurn(pageSize, (at) => users.remove(urlAt(query, at + 1)));
-        await world.skip(0);
-        for (const query of queries) await users.search(query);
-      },
-    },
-    'A removed page is in over a thousand answers': {
-      async setup() {
-        const query = (at: number): string => `bikes ${1_000 + at}`;
-        await inTurn(longHistory, (at) => users.search(query(at)));
-        await removeFirst();
-        await world.skip(0);
-        await inTurn(longHistory / 20, (at) => users.search(query(20 * at)));
       },
     },
   };

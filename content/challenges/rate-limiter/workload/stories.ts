@@ -22,6 +22,8 @@ const similarNames = [
   ...lookAlikeIds.flat(),
   ...['ann', 'ann:1', 'ann.lee', 'ann_lee', 'ann@example.com', 'ann@example.org', '李', '王'],
   ...['1', '2'].map((end) => end.padStart(80, 'long-name-')),
+  ...['1', '2'].map((middle) => 'x'.repeat(256) + middle + 'x'.repeat(256)),
+  ...['ann ', ' ann', 'ann+1@example.com', 'constructor', '__proto__', 'toString'],
 ];
 
 export function requestStories(world: World<Api>, { request }: Callers): Record<string, Story> {
@@ -83,6 +85,7 @@ export function requestStories(world: World<Api>, { request }: Callers): Record<
       async setup() {
         const useLimit = (name: string): Promise<void> => inTurn(requestsPerSecond, () => request(name));
         for (const name of similarNames) await inTurn(extraRequests, () => request(name));
+        for (const name of similarNames) await request(name);
         await inTurn(100, (index) => useLimit(`shop-${index * index}`));
       },
     },
@@ -189,6 +192,8 @@ export function loginStories(world: World<Api>, callers: Callers): Record<string
           await inTurn(requestsPerSecond / 2, () => request(name));
         }
         await inTurn(300, (index) => inTurn(3, () => login(`user-${index * index}`)));
+        // The other users must not have displaced the earlier counts.
+        for (const name of similarNames) await login(name);
       },
     },
   };

@@ -1,5 +1,5 @@
 /** The stories of the search that have celebrities, or many follows. */
-import { dayMs, longHistory, trickle, type Story, type World } from 'lockstep/lab';
+import { dayMs, inTurn, longHistory, trickle, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import { makeFriends } from './stories.ts';
 import { fanCount, pageSize, times, type Users } from './users.ts';
@@ -11,6 +11,8 @@ const roundCounts = [
 
 const numbered = (name: string, count: number): string[] =>
   Array.from({ length: count }, (_, index) => `${name}${index + 1}`);
+
+const stars = [...numbered('star', 22), 'constructor', '__proto__'];
 
 export function crowdStories(world: World<Api>, users: Users): Record<string, Story> {
   const { random } = world;
@@ -77,6 +79,19 @@ export function crowdStories(world: World<Api>, users: Users): Record<string, St
         for (const author of [...extremes, ...random.shuffle(authors).slice(0, 6)]) await publish(author);
       },
     },
+    'Many accounts post in the same millisecond': {
+      async setup() {
+        const authors = numbered('author', 130);
+        for (const author of authors) await follow(`fan_of_${author}`, [author]);
+        // A job that takes one batch in each run gets time to catch up.
+        const catchUp = (): Promise<void> => inTurn(3, () => world.skip(0));
+        await catchUp();
+        for (const author of authors) await readTimeline(`fan_of_${author}`);
+        for (const author of authors) await publish(author);
+        await catchUp();
+        for (const author of authors) await readTimeline(`fan_of_${author}`);
+      },
+    },
     'Accounts have any number of followers': {
       async setup() {
         const counts = [100, 101, 200, 300, 301, 500, 501, 1_000, 1_001, fanCount];
@@ -100,20 +115,21 @@ export function crowdStories(world: World<Api>, users: Users): Record<string, St
     },
     'Dozens of celebrities post among ordinary accounts': {
       async setup() {
-        const stars = numbered('star', 24);
         await makeFriends(users);
         await follow('ada', stars);
+        readers.push('star1');
+        await follow('star1', ['star1', 'star2', 'ben']);
         await makeFamous(stars);
         for (const star of stars) await publish(star);
       },
       async play() {
         for (const first of [0, 6, 12, 18]) {
-          const stars = numbered('star', 24).slice(first, first + 6);
+          const posting = stars.slice(first, first + 6);
           await world.withBusyWorkers(500, async () => {
-            for (const star of stars.slice(0, 3)) await publish(star);
+            for (const star of posting.slice(0, 3)) await publish(star);
             await Promise.all([publish('nobody'), follow(`reader${first}`, ['ben'])]);
             await publish('ben');
-            await Promise.all([...stars.slice(3), 'ben', 'cho'].map(publish));
+            await Promise.all([...posting.slice(3), 'ben', 'cho'].map(publish));
           });
           await untilDue();
           await readTimeline('ada');

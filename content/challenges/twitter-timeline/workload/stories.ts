@@ -16,6 +16,9 @@ import { pageSize, times, type Users } from './users.ts';
 
 /** How many older posts may arrive after a newer one. */
 const maxLatePosts = 30;
+/** Every plain object has properties with these names. */
+const inheritedNames = ['constructor', '__proto__', 'toString'];
+const longNames = ['1', '2'].map((middle) => 'x'.repeat(64) + middle + 'x'.repeat(64));
 
 /** Ada and Dev follow Ben, and Ada also follows Cho. */
 export async function makeFriends({ readers, follow, untilDue, publish }: Users): Promise<void> {
@@ -78,6 +81,32 @@ export function ordinaryStories(world: World<Api>, users: Users): Record<string,
       }),
       anyOrder: false,
     },
+    'A new user follows several accounts from two devices': {
+      faults: ['error', 'crash', 'pause'],
+      anyOrder: false,
+      async play() {
+        readers.push('ada');
+        await world.race(
+          () => follow('ada', ['ben', 'cho']),
+          () => follow('ada', ['dev']),
+        );
+        await untilDue();
+        await Promise.all(['ben', 'cho', 'dev'].map(publish));
+      },
+    },
+    'A post is overtaken by a newer post and by reads': {
+      ...withWarmTimeline(() =>
+        world.race(
+          () => publish('ben'),
+          () =>
+            trickle(world, { everyMs: 150, forMs: 450 }, () =>
+              Promise.all([publish('cho'), readTimeline('ada')]),
+            ),
+        ),
+      ),
+      faults: ['pause'],
+      anyOrder: false,
+    },
     'A post is sent twice, and its author looks': {
       faults: ['pause'],
       setup,
@@ -133,6 +162,18 @@ export function ordinaryStories(world: World<Api>, users: Users): Record<string,
         for (const post of [write('cho'), ...late.toReversed()]) await send(post);
       },
     },
+    'Old posts arrive after a page of newer ones has been read': {
+      async setup() {
+        await setup();
+        for (const user of readers) await readTimeline(user);
+        const late = times(maxLatePosts, () => write('ben'));
+        await publish('dev');
+        await inTurn(pageSize, () => publish('cho'));
+        await world.skip(0);
+        for (const user of readers) await readTimeline(user);
+        for (const post of late) await send(post);
+      },
+    },
     'Posts are sent again, at once and after a month': {
       async setup() {
         await setup();
@@ -147,16 +188,16 @@ export function ordinaryStories(world: World<Api>, users: Users): Record<string,
       async setup() {
         await setup();
         readers.push('finn', 'newcomer');
-        await follow('ada', ['ben', 'eva', 'ada']);
+        await follow('ada', ['ben', 'ada', 'eva', 'eva']);
         await follow('dev', ['ben']);
         await follow('finn', []);
         await untilDue();
         for (const author of ['ada', 'ben', 'eva', 'finn']) await publish(author);
       },
     },
-    'Accounts have similar names': {
+    'Accounts have similar or unusual names': {
       async setup() {
-        const names = lookAlikeIds.flat();
+        const names = [...lookAlikeIds.flat(), ...inheritedNames, ...longNames];
         const follows = [
           ...collidingNames(['', '_']).flat(),
           ...names.map((name) => [`fan_of_${name}`, name] as const),

@@ -1,121 +1,10 @@
-/** The stories of the search. */
+/** The stories that are played once, without faults. */
 import { atOnce, dayMs, inTurn, trickle, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import type { Users } from './users.ts';
 
 const maxFriends = 1_200;
 
-/** Stories in which the search injects faults. */
-export function raceStories(world: World<Api>, users: Users): Record<string, Story> {
-  const { staleMs, befriend, unfriend, readList } = users;
-
-  /** Users 1 and 2 are friends. The lists are read beforehand, so that a design's caches have them. */
-  const raceStory = (first: () => Promise<unknown>, second?: () => Promise<unknown>): Story => ({
-    setup: () => befriend(1, 2),
-    async play() {
-      await Promise.all([1, 2, 3].map(readList));
-      await world.race(first, second);
-    },
-  });
-
-  /** A story about the order of two changes. Crashes are tried in the others. */
-  const orderStory = (first: () => Promise<unknown>, second?: () => Promise<unknown>): Story => ({
-    ...raceStory(first, second),
-    faults: ['error', 'pause', 'backlog', 'replica-lag'],
-  });
-
-  /** User 1 reads so often that a cache entry which each read renews would never expire. */
-  const pollingStory = (change: () => Promise<unknown>): Story => ({
-    faults: ['error', 'crash'],
-    setup: () => befriend(1, 2),
-    async play() {
-      const reading = trickle(world, { everyMs: 450, forMs: staleMs + 1_200 }, () => readList(1));
-      await world.sleep(200);
-      await world.race(change);
-      await reading;
-    },
-  });
-
-  return {
-    'A user gains two friends': orderStory(
-      () => befriend(1, 3),
-      () => befriend(4, 1),
-    ),
-    'A user loses one friend and gains another': raceStory(
-      () => unfriend(2, 1),
-      () => befriend(1, 3),
-    ),
-    'One user starts a friendship, and the other ends it': orderStory(
-      () => befriend(1, 3),
-      () => unfriend(3, 1),
-    ),
-    'One user ends a friendship, and the other starts it again': orderStory(
-      () => unfriend(1, 2),
-      () => befriend(2, 1),
-    ),
-    'A user adds a friend by mistake, and removes them at once': orderStory(async () => {
-      await befriend(3, 1);
-      await unfriend(3, 1);
-    }),
-    'A list is read while it changes': {
-      setup: () => befriend(1, 2),
-      async play() {
-        await world.race(
-          () => readList(1),
-          () => befriend(3, 1),
-        );
-        await world.sleep(staleMs + 10);
-        await readList(1);
-      },
-    },
-    'A new user gains their first two friends': {
-      anyOrder: false,
-      faults: ['pause'],
-      play: () =>
-        world.race(
-          () => befriend(1, 2),
-          () => befriend(3, 2),
-        ),
-    },
-    'A user loses their last two friends': {
-      anyOrder: false,
-      faults: ['pause'],
-      async setup() {
-        await befriend(1, 2);
-        await befriend(2, 3);
-      },
-      play: () =>
-        world.race(
-          () => unfriend(1, 2),
-          () => unfriend(2, 3),
-        ),
-    },
-    'Two users add each other, and one of them ends the friendship': {
-      anyOrder: false,
-      faults: ['pause'],
-      async play() {
-        await world.race(
-          () => befriend(1, 2),
-          () => befriend(2, 1),
-        );
-        await readList(1);
-        await unfriend(1, 2);
-      },
-    },
-    'Former friends become friends again': {
-      faults: ['crash', 'crash-without-retry'],
-      async setup() {
-        await befriend(1, 2);
-        await unfriend(1, 2);
-      },
-      play: () => world.race(() => befriend(2, 1)),
-    },
-    'A user keeps reading their list while they gain a friend': pollingStory(() => befriend(3, 1)),
-    'A user keeps reading their list while they lose a friend': pollingStory(() => unfriend(2, 1)),
-  };
-}
-
-/** Stories that are played once, without faults. */
 export function dataStories(world: World<Api>, users: Users): Record<string, Story> {
   const { staleMs, pairs, befriend, unfriend, readList, checkMutual, load } = users;
 
@@ -164,6 +53,14 @@ export function dataStories(world: World<Api>, users: Users): Record<string, Sto
         });
         await world.sleep(staleMs + 10);
         await readList(1);
+      },
+    },
+    'Many separate friendships start together, and end together': {
+      async setup() {
+        for (const change of [befriend, unfriend]) {
+          await load(200, (index) => change(2 * index, 2 * index + 1));
+          await checkAllPairsAfter(0);
+        }
       },
     },
     'Twelve users add the same friend at once': {

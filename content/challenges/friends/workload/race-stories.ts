@@ -1,0 +1,162 @@
+/** The stories in which the search injects faults. */
+import { trickle, type Story, type World } from 'lockstep/lab';
+import type { Api } from '../api.ts';
+import type { Users } from './users.ts';
+
+export function raceStories(world: World<Api>, users: Users): Record<string, Story> {
+  const { staleMs, befriend, unfriend, readList } = users;
+
+  /** Users 1 and 2 are friends. The lists are read beforehand, so that a design's caches have them. */
+  const raceStory = (first: () => Promise<unknown>, second?: () => Promise<unknown>): Story => ({
+    setup: () => befriend(1, 2),
+    async play() {
+      await Promise.all([1, 2, 3].map(readList));
+      await world.race(first, second);
+    },
+  });
+
+  /** A story about the order of two changes. Crashes are tried in the others. */
+  const orderStory = (first: () => Promise<unknown>, second?: () => Promise<unknown>): Story => ({
+    ...raceStory(first, second),
+    faults: ['error', 'pause', 'backlog', 'replica-lag'],
+  });
+
+  /** While `slow` is held up, the other requests are sent one after the other. */
+  const overtakingStory = (slow: () => Promise<unknown>, others: () => Promise<unknown>): Story => ({
+    ...raceStory(slow, others),
+    faults: ['pause'],
+    anyOrder: false,
+  });
+
+  /** User 1 reads so often that a cache entry which each read renews would never expire. */
+  const pollingStory = (change: () => Promise<unknown>): Story => ({
+    faults: ['error', 'crash'],
+    setup: () => befriend(1, 2),
+    async play() {
+      const reading = trickle(world, { everyMs: 450, forMs: staleMs + 1_200 }, () => readList(1));
+      await world.sleep(200);
+      await world.race(change);
+      await reading;
+    },
+  });
+
+  return {
+    'A user gains two friends': orderStory(
+      () => befriend(1, 3),
+      () => befriend(4, 1),
+    ),
+    'A user loses one friend and gains another': raceStory(
+      () => unfriend(2, 1),
+      () => befriend(1, 3),
+    ),
+    'One user starts a friendship, and the other ends it': orderStory(
+      () => befriend(1, 3),
+      () => unfriend(3, 1),
+    ),
+    'One user ends a friendship, and the other starts it again': orderStory(
+      () => unfriend(1, 2),
+      () => befriend(2, 1),
+    ),
+    'A user adds a friend by mistake, and removes them at once': orderStory(async () => {
+      await befriend(3, 1);
+      await unfriend(3, 1);
+    }),
+    'A user gains a friend while their only friend is replaced': overtakingStory(
+      () => befriend(1, 3),
+      async () => {
+        await unfriend(1, 2);
+        await befriend(1, 4);
+        await readList(1);
+      },
+    ),
+    'A slow request ends a friendship that ends and starts again meanwhile': overtakingStory(
+      () => unfriend(1, 2),
+      async () => {
+        await unfriend(2, 1);
+        await befriend(2, 1);
+      },
+    ),
+    'A slow request starts a friendship that starts and ends meanwhile': overtakingStory(
+      () => befriend(1, 3),
+      async () => {
+        await befriend(3, 1);
+        await unfriend(3, 1);
+      },
+    ),
+    'A change is overtaken by those of other users': {
+      faults: ['pause'],
+      // The changes span a second, so that a scheduled job runs while one of them is held up.
+      play: () =>
+        world.race(() =>
+          trickle(world, { everyMs: 250, forMs: 1_250 }, (index) => befriend(index + 1, index + 11)),
+        ),
+    },
+    'A list is read while it loses a friend': {
+      faults: ['pause'],
+      setup: () => befriend(1, 2),
+      async play() {
+        await world.race(
+          () => readList(1),
+          () => unfriend(2, 1),
+        );
+        await world.sleep(staleMs + 10);
+        await readList(1);
+      },
+    },
+    'A list is read while it changes': {
+      setup: () => befriend(1, 2),
+      async play() {
+        await world.race(
+          () => readList(1),
+          () => befriend(3, 1),
+        );
+        await world.sleep(staleMs + 10);
+        await readList(1);
+      },
+    },
+    'A new user gains their first two friends': {
+      anyOrder: false,
+      faults: ['pause'],
+      play: () =>
+        world.race(
+          () => befriend(1, 2),
+          () => befriend(3, 2),
+        ),
+    },
+    'A user loses their last two friends': {
+      anyOrder: false,
+      faults: ['pause'],
+      async setup() {
+        await befriend(1, 2);
+        await befriend(2, 3);
+      },
+      play: () =>
+        world.race(
+          () => unfriend(1, 2),
+          () => unfriend(2, 3),
+        ),
+    },
+    'Two users add each other, and one of them ends the friendship': {
+      anyOrder: false,
+      faults: ['pause'],
+      async play() {
+        await world.race(
+          () => befriend(1, 2),
+          () => befriend(2, 1),
+        );
+        await readList(1);
+        await unfriend(1, 2);
+      },
+    },
+    'Former friends become friends again': {
+      faults: ['crash', 'crash-without-retry'],
+      async setup() {
+        await befriend(1, 2);
+        await unfriend(1, 2);
+      },
+      play: () => world.race(() => befriend(2, 1)),
+    },
+    'A user keeps reading their list while they gain a friend': pollingStory(() => befriend(3, 1)),
+    'A user keeps reading their list while they lose a friend': pollingStory(() => unfriend(2, 1)),
+  };
+}
