@@ -13,10 +13,10 @@ for (const viewport of [
     await page.goto('/tracks/interview/');
     await page.locator(`.track-steps a[href="${lesson}"]`).click();
     await page.waitForURL(lesson);
-    const slider = page.getByRole('slider', { name: 'Buyers per second' });
+    const slider = page.getByRole('slider', { name: 'Seat maps per second' });
     await expect(slider).toBeInViewport({ ratio: 1 });
     await slider.press('End');
-    await expect(page.getByText('Shop A serves: 1', { exact: true })).toBeInViewport();
+    await expect(page.getByText('Of 20 requests, Shop A serves: 1', { exact: true })).toBeInViewport();
   });
 }
 

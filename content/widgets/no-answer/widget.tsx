@@ -20,6 +20,11 @@ const response = (to: Arrow['to']): Arrow => ({ from: [service, charge.at], to, 
 
 const causes: readonly Cause[] = [
   { title: 'The request is lost', service: [], lostAt: 12, arrows: [{ ...request, to: [network, 12] }] },
+  {
+    title: 'The request is delayed',
+    service: [{ ...charge, at: 86 }],
+    arrows: [{ ...request, to: [service, 78] }],
+  },
   { title: 'The service crashes before charging', service: [crash(26)], arrows: [request] },
   { title: 'The service crashes after charging', service: [charge, crash(48)], arrows: [request] },
   {
@@ -40,7 +45,7 @@ const clientLane: Lane = {
   ],
 };
 
-/** Five causes of a timeout that look the same to the sender. This figure is static and needs no script. */
+/** Six causes of a timeout that look the same to the sender. This figure is static and needs no script. */
 export function NoAnswer() {
   return (
     <div class="figure-body no-answer">
@@ -51,7 +56,7 @@ export function NoAnswer() {
             time={{ name: '', min: 0, max: 100, ticks: [] }}
             lanes={buildLanes(cause)}
             arrows={cause.arrows}
-            says={`The shop sends a request and times out. The card is ${cause.service.includes(charge) ? 'charged' : 'not charged'}.`}
+            says={`The shop sends a request and times out. The card is ${cause.service.some(({ name }) => name === charge.name) ? 'charged' : 'not charged'}.`}
           />
         </div>
       ))}

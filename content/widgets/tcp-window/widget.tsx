@@ -59,5 +59,7 @@ function summarise(lost: number, rounds: Round[]): string {
   const blocked = blockedIn(rounds);
   if (blocked.length === 0) return slowdown;
   const unrelated = blocked.filter((packet) => fileOf(packet) !== fileOf(lost));
-  return `${slowdown} Until packet ${lost} is sent again, the receiver holds back ${plural(blocked.length, 'packet')} (dashed), including ${unrelated.length || 'none'} of the other file.`;
+  const files =
+    unrelated.length > 0 ? `including ${unrelated.length} from the other file` : 'all from the same file';
+  return `${slowdown} Until packet ${lost} is sent again, the receiver holds back ${plural(blocked.length, 'packet')} (dashed), ${files}.`;
 }

@@ -2,7 +2,7 @@ import { numberKnob } from 'lockstep/figures/parts/knobs.ts';
 
 export const knobs = { rate: numberKnob(3, [3, 10, 30, 100, 200, 300, 500, 1_000, 2_000, 5_000]) };
 
-/** Capacities are in buyers per second. */
+/** Capacities are in seat maps per second. */
 export const shops = [
   { name: 'Shop A', capacity: 250 },
   { name: 'Shop B', capacity: 5_000 },

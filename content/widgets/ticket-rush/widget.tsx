@@ -12,7 +12,7 @@ export function TicketRush(props: Start<typeof knobs>) {
   return (
     <WidgetFrame of={widget}>
       <Knobs>
-        <Knob of={widget.bind('rate')} label="Buyers per second" />
+        <Knob of={widget.bind('rate')} label="Seat maps per second" />
       </Knobs>
       {shops.map(({ name, capacity }) => {
         const served = servedOfSample(rate, capacity);
@@ -20,7 +20,7 @@ export function TicketRush(props: Start<typeof knobs>) {
           <Crowd
             key={name}
             groups={[
-              { name: `${name} serves`, count: served, hue: 'own' },
+              { name: `Of ${sampleSize} requests, ${name} serves`, count: served, hue: 'own' },
               { name: `${name} fails`, count: sampleSize - served, hue: 'other', look: 'cross' },
             ]}
           />
@@ -28,8 +28,8 @@ export function TicketRush(props: Start<typeof knobs>) {
       })}
       <FigureSummary>
         {overloaded
-          ? `${overloaded.name} can handle only ${overloaded.capacity} buyers per second. At best, it now serves ${servedOfSample(rate, overloaded.capacity)} of every ${sampleSize}.`
-          : `Both shops serve ${sampleSize} of every ${sampleSize} buyers. At this load, they look the same.`}
+          ? `${overloaded.name} can handle only ${overloaded.capacity} seat maps per second. At best, it now serves ${servedOfSample(rate, overloaded.capacity)} of every ${sampleSize}.`
+          : `Both shops serve ${sampleSize} of every ${sampleSize} requests. At this load, they look the same.`}
       </FigureSummary>
     </WidgetFrame>
   );
