@@ -146,6 +146,22 @@ five-attempts:
         with: 'for (let attempt = 0; ; attempt += 1) { if (attempt === 5) return false;',
       }
 
+stale-if-error:
+  belief: When the database fails, a map of any age is better than an error.
+  scenario: every-fault
+  rule: seat-map
+  from: section-row
+  handlers:
+    - replace: "const { claims } = await read(input, db);\n    const free"
+      with: |-
+        const { claims } = await read(input, db).catch(async (error) => {
+          const last = await cache.get(`last/${key}`);
+          if (!last) throw error;
+          return last;
+        });
+        await cache.set(`last/${key}`, { claims });
+        const free
+
 one-instance:
   belief: One server can handle the load, so one is enough.
   scenario: crashes

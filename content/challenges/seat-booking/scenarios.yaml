@@ -29,6 +29,6 @@ crashes:
 
 every-fault:
   title: Every fault at every call
-  about: The test cases have rival fans, a dozen holds at once, scattered seats, similar IDs, hundreds of abandoned holds, declined and slow charges, and a card that pays for two orders. Holds and checkouts are repeated after losing a seat, after a refund, and a year after the sale. A hold may be lost only when a cache loses its entries.
+  about: The test cases have rival fans, a dozen holds at once, scattered seats, similar IDs, hundreds of abandoned holds, a map that nobody has read for a while, declined and slow charges, and a card that pays for two orders. Holds and checkouts are repeated after losing a seat, after a refund, and a year after the sale. A hold may be lost only when a cache loses its entries.
   explore: { pauseMs: 1000 }
   why: Any step may run twice, late or not at all. Each write must check that the seats are still in the state that it expects, and unfinished work must be recorded durably until it has succeeded.

@@ -1,5 +1,5 @@
 /** The stories in which the search injects its faults. */
-import { trickle, type FaultKind, type Story, type World } from 'lockstep/lab';
+import { atOnce, trickle, type FaultKind, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import { holdMs, slowChargeMs, type Block, type Fan, type Venue } from './model.ts';
 import { createRequests } from './requests.ts';
@@ -128,6 +128,17 @@ export function races(world: World<Api>, venue: Venue): Record<string, Story> {
         // A fault may have left a stale map, which reads must not keep alive.
         if (world.faults.length > 0)
           await trickle(world, { everyMs: 450, forMs: staleMs + 1_000 }, () => readMap(section));
+      },
+    },
+    'A map is read again long after a sale': {
+      setup: sellOneSection,
+      faults: ['error', 'outage', 'pause'],
+      async play() {
+        // Each instance may keep a copy, which will be too old to serve when a call fails or is slow.
+        await atOnce(12, () => readMap(section));
+        await buy(newFan(section, [9, 10]));
+        await world.sleep(staleMs + 100);
+        await world.race(() => readMap(section));
       },
     },
     'A fan pays at the last moment': afterHold(holdMs - 100, (fan) => {
