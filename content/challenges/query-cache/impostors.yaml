@@ -146,3 +146,12 @@ timestamp-cursor:
         for (const { url } of rows) known.add(url);
         cursor = Math.max(cursor, ...rows.map(({ at }) => at));
         return known;
+
+compatibility-normalisation:
+  belief: Unicode normalisation never changes the meaning of a query.
+  scenario: every-fault
+  rule: same-answer
+  from: sharded-cache
+  handlers:
+    - replace: 'query.toLowerCase()'
+      with: "query.normalize('NFKC').toLowerCase()"

@@ -10,6 +10,7 @@ const similarQueries = [
   ['c', 'c++', 'c#', '"c"'],
   ['a b', 'ab', 'a-b', 'a_b', 'a:b', 'a+b', 'a a b'],
   ['café', 'cafe', 'cafes', '世界', '日本'],
+  ['10²', '102', '5′', "5'", '5’', '🚲', '🚗'],
   ['constructor', '__proto__', 'null', '0'],
   [`${longWord} 1 ${longWord}`, `${longWord} 2 ${longWord}`, `${longWord} 2 ${longWord}y`],
   lookAlikeIds.flat(),
