@@ -24,7 +24,7 @@ function evaluate(commonJs: string, globals: object = {}): Record<string, unknow
 }
 
 /** The references are trusted, so they need no sandbox. */
-function replay(
+async function replay(
   challenge: Challenge,
   { parts, handlers = '' }: NamedDesign,
   actions: Action[],
@@ -32,9 +32,11 @@ function replay(
   const run = scenarioRun(challenge, admit(challenge, parts).design as Design, normalScenario(challenge));
   const { code } = transformSync(handlers, { loader: 'ts', format: 'cjs' });
   const workload = evaluate(run.program?.workload ?? '')['default'] as Code['workload'];
-  return resultOf(
+  const result = await resultOf(
     replayActions({ ...run, actions }, { workload, handlers: (globals) => evaluate(code, globals) }),
   );
+  if ('failure' in result) throw new Error(result.failure);
+  return result;
 }
 
 /** The answers to a request that has found nothing, or was refused. */
