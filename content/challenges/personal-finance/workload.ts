@@ -33,7 +33,7 @@ const workload: Workload<Api, ThirdParties> = (world) => {
     await Promise.all([sync(next), random.chance(0.4) && change()]);
   }
 
-  /** A request that has failed promises nothing, so a design could refuse it for ever. In the audit, it must succeed. */
+  /** A request must succeed in the audit. Otherwise, a design that always rejects it would pass. */
   async function repeatFailedRequests(): Promise<void> {
     const all = users.flat();
     for (const account of all) if (account.synced?.ok === false) await sync(account);

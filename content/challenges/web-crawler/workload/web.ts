@@ -1,4 +1,4 @@
-/** The simulated sites: what each host answers, whoever asks. */
+/** The simulated sites: the responses of each host. */
 import type { PageResponse, RobotsResponse } from '../api.ts';
 
 export interface Page {
