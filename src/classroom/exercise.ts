@@ -1,23 +1,18 @@
 import { challengeId } from '../domain/course/challenge.ts';
 import type { Files } from '../domain/files.ts';
-import type { Stage, TestKind } from '../domain/kata/kata.ts';
+import type { Stage } from '../domain/kata/kata.ts';
+import { budgetTest, challengeStage, type ScoredExercise } from '../domain/scoring/points.ts';
 import { answerId } from '../lab/challenge/investigation.ts';
 import { handlersFile } from '../lab/handlers/trail.ts';
 import type { LoadedChallenge } from '../loaders/challenges/challenges.ts';
 import type { PublicTests } from './feedback/private-tests.ts';
 
 /** What points and reports need to know about a kata or a challenge. */
-export interface Exercise {
-  slug: string;
+export interface Exercise extends ScoredExercise {
   title: string;
   version: number;
   stages: readonly Pick<Stage, 'id' | 'title' | 'points'>[];
-  /** Set for partial credit. */
-  weights?: Weights | undefined;
 }
-
-/** How much a core test and an edge test count within their stage. */
-export type Weights = Record<TestKind, number>;
 
 /** An exercise with the files that learners start from. A `LoadedKata` is one. */
 export interface LoadedExercise {
@@ -27,11 +22,6 @@ export interface LoadedExercise {
   /** Absent if no test is private. */
   listPublicTests?: () => Promise<PublicTests>;
 }
-
-/** A challenge has one stage, whose tests are its answer if it asks for one, its scenarios and then its budget. */
-export const challengeStage = { id: 'design', title: 'Design' };
-
-export const budgetTest = 'budget';
 
 export function challengeExercise({
   challenge: { slug, title, version, handlers, investigation },

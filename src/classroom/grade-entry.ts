@@ -8,7 +8,7 @@ import type { KataGrader } from './graders/kata-grader.ts';
 import type { Ledger } from './results/ledger.ts';
 import type { LedgerEntry } from './results/ledger-entry.ts';
 import { gradeSubmittedProgram, programKey, programNotRun } from './graders/program-grader.ts';
-import { withBaseline } from './graders/starter-baseline.ts';
+import { withBaseline } from '../domain/scoring/starter-baseline.ts';
 import { anonymise } from './students/names.ts';
 import { isSource } from './submissions/match-kata.ts';
 import { isPython, usesPythonLibrary } from './submissions/python.ts';

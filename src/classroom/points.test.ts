@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { failure, report, stage } from '../checks/kata/trial-fixture.ts';
 import type { StageReport } from '../domain/report.ts';
-import type { Exercise, Weights } from './exercise.ts';
-import { earnedPoints } from './points.ts';
-import { withBaseline } from './graders/starter-baseline.ts';
+import type { Weights } from '../domain/scoring/scoring.ts';
+import type { Exercise } from './exercise.ts';
+import { earnedPoints } from '../domain/scoring/points.ts';
+import { withBaseline } from '../domain/scoring/starter-baseline.ts';
 
 const kata: Exercise = {
   slug: 'cache',

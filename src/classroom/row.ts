@@ -4,7 +4,7 @@ import type { Failure, Report, StageReport } from '../domain/report.ts';
 import { firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../grading/verdict/failure-groups.ts';
 import type { LedgerEntry } from './results/ledger-entry.ts';
-import { earnedPoints } from './points.ts';
+import { earnedPoints } from '../domain/scoring/points.ts';
 import type { AttemptPolicy, Lms } from './students/student.ts';
 
 /** `stage` and `test` are null for a failure outside a stage or test. */

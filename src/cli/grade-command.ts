@@ -8,7 +8,7 @@ import { toExercises } from '../classroom/to-exercises.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
 import { gradeClass } from '../classroom/grade-class.ts';
 import { openLedger } from '../classroom/results/ledger.ts';
-import { maxPoints } from '../classroom/points.ts';
+import { maxPoints } from '../domain/scoring/points.ts';
 import { formatRow } from '../classroom/format-row.ts';
 import type { GradeRow } from '../classroom/row.ts';
 import { parseShard } from '../classroom/shard.ts';

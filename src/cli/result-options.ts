@@ -1,18 +1,32 @@
 import { availableParallelism } from 'node:os';
-import type { Weights } from '../classroom/exercise.ts';
+import { type Weights, allOrNothing, type Scoring } from '../domain/scoring/scoring.ts';
 import { separators, type Separator } from '../classroom/reports/csv.ts';
 import { UsageError } from '../local/local-error.ts';
 import type { CommandOptions } from './command-options.ts';
 
-/** Reads `--partial` and `--weights`. Undefined if a stage earns all its points or none. */
+/** Reads `--partial` and `--weights`. Undefined if neither is given. */
 export function readWeights({ partial, weights }: CommandOptions): Weights | undefined {
   if (!partial && weights === undefined) return undefined;
   const text = weights ?? '2:1';
-  const [, core = '0', edge = ''] = /^(\d{1,6}(?:\.\d+)?):(\d{1,6}(?:\.\d+)?)$/.exec(text) ?? [];
-  if (Number(core) > 0) return { core: Number(core), edge: Number(edge) };
+  const parsed = parseWeights(text);
+  if (parsed) return parsed;
   throw new UsageError(
     `\`--weights\` takes \`core:edge\`, such as \`3:1\`, with a core weight above 0, not \`${text}\`.`,
   );
+}
+
+/** Reads `--scoring`. */
+export function readScoringOption(text: string): Scoring {
+  const scoring = text === allOrNothing ? allOrNothing : parseWeights(text);
+  if (scoring) return scoring;
+  throw new UsageError(
+    `\`--scoring\` takes \`${allOrNothing}\` or \`core:edge\`, such as \`3:1\`, with a core weight above 0, not \`${text}\`.`,
+  );
+}
+
+function parseWeights(text: string): Weights | undefined {
+  const [, core = '0', edge = ''] = /^(\d{1,6}(?:\.\d+)?):(\d{1,6}(?:\.\d+)?)$/.exec(text) ?? [];
+  return Number(core) > 0 ? { core: Number(core), edge: Number(edge) } : undefined;
 }
 
 export function readJobs({ jobs }: CommandOptions): number {

@@ -1,5 +1,5 @@
 import type { Exercise } from '../exercise.ts';
-import { maxPoints } from '../points.ts';
+import { maxPoints } from '../../domain/scoring/points.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
 import type { Settings } from '../results/settings.ts';
 import { toRow } from '../row.ts';

@@ -3,7 +3,7 @@ import type { Report } from '../../domain/report.ts';
 import { plain } from '../../local/terminal.ts';
 import { toFeedback, type StageFeedback } from '../feedback/feedback.ts';
 import { failureLines, stageLines } from '../feedback/feedback-text.ts';
-import { earnedPoints } from '../points.ts';
+import { earnedPoints } from '../../domain/scoring/points.ts';
 import type { AutograderData } from './autograder-data.ts';
 
 interface GradescopeTest {

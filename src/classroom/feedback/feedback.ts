@@ -2,7 +2,7 @@ import type { Files } from '../../domain/files.ts';
 import type { Failure, StageReport } from '../../domain/report.ts';
 import type { Exercise } from '../exercise.ts';
 import { hasLoadError, type LedgerEntry } from '../results/ledger-entry.ts';
-import { earnedPoints, maxPoints, roundPoints, stagePoints } from '../points.ts';
+import { earnedPoints, maxPoints, roundPoints, stagePoints } from '../../domain/scoring/points.ts';
 import { hidePrivateTests, type PublicTests } from './private-tests.ts';
 
 /**

@@ -3,6 +3,7 @@ import { designFileName } from '../../domain/course/challenge.ts';
 import type { Files } from '../../domain/files.ts';
 import { once } from '../../domain/once.ts';
 import type { Failure, Report, TestReport } from '../../domain/report.ts';
+import { budgetTest, challengeStage } from '../../domain/scoring/points.ts';
 import { readHandlers, readParts } from '../../lab/challenge/admit.ts';
 import { describeCost } from '../../lab/challenge/describe.ts';
 import { judgeText } from '../../lab/challenge/judge-submission.ts';
@@ -14,7 +15,7 @@ import { handlersFile } from '../../lab/handlers/trail.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { readFiles } from '../../loaders/files/folder.ts';
 import { root } from '../../loaders/root.ts';
-import { budgetTest, challengeExercise, challengeStage } from '../exercise.ts';
+import { challengeExercise } from '../exercise.ts';
 import { hash, type KataGrader } from './kata-grader.ts';
 
 /** Grades a design by judging it again, with the lab's built-in components. `engine` identifies the sandbox's version. */

@@ -2,7 +2,7 @@
 import { CourseError } from '../../domain/course-error.ts';
 import type { Exercise } from '../exercise.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
-import { maxPoints } from '../points.ts';
+import { maxPoints } from '../../domain/scoring/points.ts';
 import { clean, findHeading } from '../students/read-roster.ts';
 import type { Roster } from '../students/roster.ts';
 import {

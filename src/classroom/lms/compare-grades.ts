@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Exercise, LoadedExercise } from '../exercise.ts';
 import { listResults, resultsFolder } from '../results/ledger.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
-import { maxPoints } from '../points.ts';
+import { maxPoints } from '../../domain/scoring/points.ts';
 import type { GradingOptions } from '../results/settings.ts';
 import { findMaximum } from '../students/moodle-worksheet.ts';
 import { parseRoster } from '../students/read-roster.ts';

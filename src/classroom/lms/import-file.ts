@@ -1,5 +1,5 @@
 import type { Exercise } from '../exercise.ts';
-import { roundPoints } from '../points.ts';
+import { roundPoints } from '../../domain/scoring/points.ts';
 import type { Cell } from '../reports/csv.ts';
 import type { Standing } from '../reports/standing.ts';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../exercise.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
-import { maxPoints } from '../points.ts';
+import { maxPoints } from '../../domain/scoring/points.ts';
 import { toRow, type GradeRow } from '../row.ts';
 
 /** A submission's summary in the class reports. The code and the full report stay in the ledger. */

@@ -1,7 +1,7 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
-import type { Weights } from '../exercise.ts';
+import type { Weights } from '../../domain/scoring/scoring.ts';
 import { newResultsName, resultsFolder, type Ledger } from './ledger.ts';
 import { withoutNames } from '../students/moodle-worksheet.ts';
 import type { Roster } from '../students/roster.ts';

@@ -2,7 +2,7 @@ import type { Exercise } from '../../exercise.ts';
 import type { Remarks } from '../../lms/write-imports.ts';
 import type { RosterCheck } from '../../students/roster-check.ts';
 import type { Similarity } from '../similarity.ts';
-import { maxPoints } from '../../points.ts';
+import { maxPoints } from '../../../domain/scoring/points.ts';
 import type { Standing } from '../standing.ts';
 import { plural } from '../../../domain/text.ts';
 import { similaritySection } from './similarity-section.ts';

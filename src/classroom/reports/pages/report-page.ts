@@ -16,7 +16,7 @@ import {
   tracebackLabel,
 } from '../../../grading/verdict/traceback.ts';
 import type { LedgerEntry } from '../../results/ledger-entry.ts';
-import { maxPoints } from '../../points.ts';
+import { maxPoints } from '../../../domain/scoring/points.ts';
 import type { Standing } from '../standing.ts';
 import { plural } from '../../../domain/text.ts';
 import { lineAnchor, codeListing } from './code-listing.ts';

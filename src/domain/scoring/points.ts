@@ -1,28 +1,43 @@
-import { isChallengeId } from '../domain/course/challenge.ts';
-import { kindOf } from '../domain/kata/core-tests.ts';
-import type { Report, StageReport, TestReport } from '../domain/report.ts';
-import { sum } from '../domain/sum.ts';
-import { budgetTest, type Exercise, type Weights } from './exercise.ts';
-import { withoutFreePasses } from './graders/starter-baseline.ts';
+/** The points of a verdict. The page, a learner's folder, `grade` and the autograders all compute them here. */
+import { isChallengeId } from '../course/challenge.ts';
+import { kindOf } from '../kata/core-tests.ts';
+import type { Stage } from '../kata/kata.ts';
+import type { Report, StageReport, TestReport } from '../report.ts';
+import { sum } from '../sum.ts';
+import type { Weights } from './scoring.ts';
+import { withoutFreePasses } from './starter-baseline.ts';
+
+/** What decides the points of a kata or a challenge. */
+export interface ScoredExercise {
+  slug: string;
+  stages: readonly Pick<Stage, 'id' | 'points'>[];
+  /** Set for partial credit. */
+  weights?: Weights | undefined;
+}
+
+/** A challenge has one stage, whose tests are its answer if it asks for one, its scenarios and then its budget. */
+export const challengeStage = { id: 'design', title: 'Design' };
+
+export const budgetTest = 'budget';
 
 /** Rounds to two decimals, as gradebooks show points. */
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
 
 /** Without `points` in `kata.json`, the stages share 100 equally. */
-function worthOf({ stages }: Exercise, id: string): number {
+function worthOf({ stages }: ScoredExercise, id: string): number {
   const stage = stages.find((one) => one.id === id);
   if (!stage) return 0;
   return stages.some(({ points }) => points !== undefined) ? (stage.points ?? 0) : 100 / stages.length;
 }
 
-export const maxPoints = (kata: Exercise): number =>
+export const maxPoints = (kata: ScoredExercise): number =>
   roundPoints(sum(kata.stages.map(({ id }) => worthOf(kata, id))));
 
-export const earnedPoints = (kata: Exercise, report: Report): number =>
+export const earnedPoints = (kata: ScoredExercise, report: Report): number =>
   roundPoints(sum(stagePoints(kata, report).map(({ earned }) => earned)));
 
 /** The unrounded points of each stage of the report, in its order. */
-export function stagePoints(kata: Exercise, { stages }: Report): { earned: number; max: number }[] {
+export function stagePoints(kata: ScoredExercise, { stages }: Report): { earned: number; max: number }[] {
   // A report that was made for partial credit continues where grading otherwise stops.
   const stop = stages.findIndex(stopsGrading);
   const shareOf = (stage: StageReport, index: number): number => {

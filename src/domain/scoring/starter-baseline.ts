@@ -1,4 +1,4 @@
-import type { Report, TestReport } from '../../domain/report.ts';
+import type { Report, TestReport } from '../report.ts';
 
 type MarkedTest = TestReport & { passesInStarter?: true | undefined };
 
