@@ -57,7 +57,8 @@ test('dropped components are connected and stay put, and a table is typed withou
   await page.keyboard.press('Escape');
   await drag(component(page, 'Queue').locator('.de-handle'), component(page, 'Database'));
   await expect(connection(page, 'Queue', 'Database')).toBeAttached();
-  await drag(component(page, 'Queue'), { x: users.x + 220, y: spot.y + 50 });
+  // The view stays still only while the diagram fits beside the settings.
+  await drag(component(page, 'Queue'), { x: users.x + 100, y: spot.y + 80 });
   await page.keyboard.press('Delete');
   await expect(component(page, 'Queue')).toHaveCount(0);
   await page.keyboard.press('ControlOrMeta+z');
