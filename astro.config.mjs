@@ -21,6 +21,7 @@ import { fastBuild } from './src/integrations/fast-build.ts';
 import { courseRoot, root } from './src/loaders/root.ts';
 import serverConfig from './src/integrations/server-config.mjs';
 import { siteMap } from './src/integrations/sitemap.ts';
+import { goalBlocks } from './src/integrations/goal-blocks.ts';
 import { sqlBlocks } from './src/integrations/sql-blocks.ts';
 import { hangingIndent, lightDarkCodeTheme, noBackground, noTimeLimit } from './src/styles/code-themes.mjs';
 
@@ -61,7 +62,7 @@ export default defineConfig({
   ...(site && { site }),
   devToolbar: { enabled: false },
   markdown: {
-    processor: satteri({ mdastPlugins: [joinedUnits, guideLinks, sqlBlocks] }),
+    processor: satteri({ mdastPlugins: [joinedUnits, guideLinks, sqlBlocks, goalBlocks] }),
     shikiConfig: {
       theme: lightDarkCodeTheme,
       langs: diagramLanguages,

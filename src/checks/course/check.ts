@@ -23,6 +23,8 @@ import { runSnippet, SnippetTimeout } from '../../loaders/lessons/run-snippet.ts
 import { snippetsOf } from '../../loaders/lessons/runnable.ts';
 import { checkFormerAnchors, checkLinks } from './check-links.ts';
 import { checkComponents } from './check-components.ts';
+import { checkGoals } from './check-goals.ts';
+import { outputDifference } from './output-difference.ts';
 import { checkSql } from './check-sql.ts';
 import { readCourse, type LoadedCourse } from './read-course.ts';
 import { buildSiteMap } from './site-map.ts';
@@ -68,6 +70,7 @@ export async function checkWholeCourse(onResult: (check: CheckResult) => void): 
     snippetProblems.push(...(wrong ?? []));
   }
   record('snippets print their recorded output', snippetProblems);
+  await checkGoals(texts, cache, recorder);
   // A course without `site.json` gets Lockstep's own, but has not chosen its strictness.
   const isStrict = existsSync(join(contentDir, 'site.json')) && course.site?.strictSql === true;
   await checkSql(texts, isStrict, recorder);
@@ -159,23 +162,9 @@ async function checkSnippets({ mdx, file }: CourseText, { memoize }: CheckCache)
   for (const { program, output, line } of snippetsOf(mdx, file)) {
     // Errors are not cached: a timeout may only mean that the machine was busy.
     const result = await memoize(program, () => runSnippet(program)).catch((error: unknown) => error);
-    const problem = snippetProblem(result, output);
+    const problem =
+      result instanceof SnippetTimeout ? result.message : outputDifference(String(result), output);
     if (problem !== undefined) problems.push(`\`${file}:${String(line)}\`: ${problem}`);
   }
   return problems;
-}
-
-/** What is wrong with a snippet that has printed or thrown `result`, if anything. */
-function snippetProblem(result: unknown, recorded: string): string | undefined {
-  if (result === recorded) return undefined;
-  if (result instanceof SnippetTimeout) return result.message;
-  const [expected, actual] = firstDifference(recorded, String(result));
-  return `the program prints \`${actual}\`, but the recorded output is \`${expected}\``;
-}
-
-function firstDifference(one: string, other: string): [string, string] {
-  const lines = one.split('\n');
-  const others = other.split('\n');
-  const at = lines.findIndex((line, index) => line !== others[index]);
-  return [lines[at] ?? '', others[at < 0 ? lines.length : at] ?? ''];
 }

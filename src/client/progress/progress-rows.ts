@@ -1,6 +1,7 @@
 import { formatChallengeMarks } from '../../domain/course/challenge.ts';
 import { plural } from '../../domain/text.ts';
 import { kataProgress } from '../../browser/storage/passes.ts';
+import { countGoals, formatGoalsMet } from '../../browser/storage/progress/cells.ts';
 import { withFormerLessons } from '../../browser/storage/progress/former-lessons.ts';
 import { answerDatesIn } from '../../browser/storage/progress/quiz-answers.ts';
 import { queryRequired } from '../reader/query-required.ts';
@@ -14,6 +15,8 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
   let read = 0;
   let answered = 0;
   let questions = 0;
+  let goalsMet = 0;
+  let goals = 0;
   let stages = 0;
   let solved = 0;
   let hardened = 0;
@@ -22,7 +25,11 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
     const { lesson = '', questions: questionCount } = row.dataset;
     const answers = reading ? answerDatesIn(reading, lesson, Number(questionCount)) : [];
     const date = reading && readDateOf(reading, lesson);
-    setRowText(row, formatLessonProgress(date, answers, Number(questionCount)));
+    const goalCount = countGoals(reading, lesson, row.dataset.goals);
+    const facts = [formatLessonProgress(date, answers, Number(questionCount)), formatGoalsMet(goalCount)];
+    setRowText(row, facts.filter(Boolean).join(' · '));
+    goalsMet += goalCount.met;
+    goals += goalCount.total;
     questions += Number(questionCount);
     answered += answers.length;
     if (date) read += 1;
@@ -55,7 +62,7 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
     if (isTaken) interviews += 1;
   }
   for (const part of rows('part')) part.hidden = !part.querySelector('li:not([hidden])');
-  if (read + answered + stages + designed + interviews === 0)
+  if (read + answered + goalsMet + stages + designed + interviews === 0)
     return 'Nothing yet: finish a lesson, answer a question correctly or pass a stage.';
   const summary = [
     `${read} of ${rows('lesson').length} lessons read`,
@@ -64,6 +71,7 @@ export async function fillProgress(host: HTMLElement, { store, local }: LearnerS
   ].join(', ');
   return [
     summary,
+    ...(goalsMet > 0 ? [`${goalsMet} of ${plural(goals, 'goal')} met.`] : []),
     ...(hardened > 0 ? [`${plural(hardened, 'kata')} hardened.`] : []),
     ...(designed > 0 ? [`${designed} of ${plural(rows('challenge').length, 'challenge')} solved.`] : []),
     ...(interviews > 0 ? [`${plural(interviews, 'mock interview')} taken.`] : []),

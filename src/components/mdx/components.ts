@@ -3,6 +3,7 @@ import Choice from './Choice.astro';
 import Diagram from './Diagram.astro';
 import Figure from './Figure.astro';
 import Formula from './Formula.astro';
+import GoalBlock from './GoalBlock.astro';
 import H2 from './H2.astro';
 import H3 from './H3.astro';
 import KataLink from './KataLink.astro';
@@ -26,6 +27,7 @@ export const mdxComponents = {
   Diagram,
   Figure,
   Formula,
+  GoalBlock,
   KataLink,
   Lab,
   Question,
@@ -34,4 +36,4 @@ export const mdxComponents = {
   SideNote,
   SqlBlock,
   Term,
-} satisfies Record<ComponentName | 'h2' | 'h3' | 'table' | 'th' | 'SqlBlock', unknown>;
+} satisfies Record<ComponentName | 'h2' | 'h3' | 'table' | 'th' | 'GoalBlock' | 'SqlBlock', unknown>;

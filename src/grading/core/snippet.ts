@@ -1,11 +1,15 @@
 import type { ConsoleLine, Failure } from '../../domain/report.ts';
+import { goalRunHtml } from '../verdict/goal-verdict.ts';
+import { runGoal } from './goal.ts';
 import { grade } from './grade.ts';
 import { workerRuntime } from '../runtimes/site.ts';
-import type { Runtime, StageSuite } from './runtime.ts';
+import type { StageSuite } from './runtime.ts';
 
-interface SnippetResult {
-  ok: boolean;
-  failure?: Failure;
+/** The result of running a cell. */
+export interface SnippetResult {
+  /** What kept the program from finishing. */
+  failure?: Failure | undefined;
+  goal?: { isMet: boolean; html: string };
 }
 
 /** Wrapping the snippet in a test gives it the same sandbox and watchdog as a submission. */
@@ -20,14 +24,19 @@ const limits = { testMs: 30_000, suiteMs: 35_000, memoryMb: 256 };
 
 /**
  * Runs a lesson's snippet (TypeScript that may import only the kit) and calls `onLine` for each line it
- * prints. Never rejects; aborting `signal` stops the code, even in a loop.
+ * prints. With `goalSuite`, it also judges the goal. Never rejects; aborting `signal` stops the code, even in a loop.
  */
 export async function runSnippet(
   source: string,
+  goalSuite: string | undefined,
   onLine: (line: ConsoleLine) => void,
   signal?: AbortSignal,
-  runtime: Runtime = workerRuntime(),
 ): Promise<SnippetResult> {
+  const runtime = workerRuntime();
+  if (goalSuite !== undefined) {
+    const run = await runGoal(source, goalSuite, runtime, onLine, signal);
+    return { failure: run.failure, goal: { isMet: run.isMet, html: goalRunHtml(run) } };
+  }
   const request = { files: { 'snippet.ts': source }, stages: [suite], limits, stopAtFailure: true };
   const report = await grade(
     request,
@@ -39,5 +48,5 @@ export async function runSnippet(
   );
   const stage = report.stages[0];
   const failure = report.death ?? stage?.failures[0] ?? stage?.tests[0]?.failures[0];
-  return report.state === 'passed' ? { ok: true } : { ok: false, ...(failure && { failure }) };
+  return { failure };
 }

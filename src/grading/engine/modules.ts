@@ -31,6 +31,8 @@ interface Loader {
   reexported(specifier: string): object;
   import(specifier: string): Promise<object>;
   field: typeof declareField;
+  /** Makes the next import of each file evaluate it again. Only the suite has it. */
+  forgetModules?(): void;
 }
 
 const params = ['module', 'exports', 'require', '__loader'];
@@ -52,14 +54,10 @@ export function evaluateModule(environment: ModuleEnvironment, entry: string, co
     };
     const module = { exports: record.bindings };
     const require = (name: string): object => importName(name).bindings;
+    const loader = createLoader(record, importName);
+    if (builtins === environment.forSuite) loader.forgetModules = () => loaded.clear();
     // As in Vitest, `this` at the top of a file is the global object.
-    compile(environment, path, source).call(
-      globalThis,
-      module,
-      module.exports,
-      require,
-      createLoader(record, importName),
-    );
+    compile(environment, path, source).call(globalThis, module, module.exports, require, loader);
     addCommonJsExports(record, module.exports);
     return record;
   };

@@ -1,4 +1,5 @@
 import { escapeHtml, plural } from '../../domain/text.ts';
+import { goalVerdictHtml } from '../verdict/goal-verdict.ts';
 import type { SqlRun, StatementResult } from './job.ts';
 import { planHtml } from './plan.ts';
 import { positionAt } from './statements.ts';
@@ -23,8 +24,7 @@ export function resultsHtml(
         `Not shown: ${plural(results.length - shown.length, 'statement')} before the last.`,
       ),
     isInTransaction && paragraph('sql-note', 'The last transaction was not committed.'),
-    verdict && paragraph('sql-verdict', verdict.isMet ? '✓ Goal met.' : 'Goal not met yet.'),
-    verdict?.reason && paragraph('sql-reason', verdict.reason),
+    verdict && goalVerdictHtml(verdict.isMet, escapeHtml(verdict.reason ?? '')),
   ]
     .filter(Boolean)
     .join('');

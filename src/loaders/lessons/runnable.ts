@@ -1,5 +1,6 @@
 import { CourseError } from '../../domain/course-error.ts';
 import { findComponents, parseMdx } from './mdx-tree.ts';
+import { hasGoal } from './typescript-goal.ts';
 
 /** A runnable program and its recorded output. */
 export interface Snippet {
@@ -8,10 +9,12 @@ export interface Snippet {
 }
 
 /**
- * Finds all snippets and their lines. Throws a `CourseError` unless each is a `ts` block followed by a `text` block.
+ * Finds all snippets without a goal, and their lines. Throws a `CourseError` unless each is a `ts` block followed by
+ * a `text` block.
  */
 export function snippetsOf(mdx: string, file: string): (Snippet & { line: number })[] {
-  return findComponents(parseMdx(mdx, file), 'Runnable').map(({ children = [], line }) => {
+  const runnables = findComponents(parseMdx(mdx, file), 'Runnable').filter((node) => !hasGoal(node));
+  return runnables.map(({ children = [], line }) => {
     const [program, output] = children;
     const isValid = children.length === 2 && program?.lang === 'ts' && output?.lang === 'text';
     if (!isValid) throw malformed(`${file}:${String(line)}`);

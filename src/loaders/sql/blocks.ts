@@ -1,6 +1,7 @@
 import { CourseError } from '../../domain/course-error.ts';
 import type { SqlCheck } from '../../grading/sql/job.ts';
 import { bindParameters } from '../../grading/sql/statements.ts';
+import { fenceOptions, goalIdentity, type GoalIdentity } from '../lessons/fence-options.ts';
 import { descendants, type MdxNode } from '../lessons/mdx-tree.ts';
 
 /** The text of a code block. `line` is that of its opening fence. */
@@ -19,7 +20,7 @@ export interface ShownBlock extends Script {
   goal?: Goal;
 }
 
-export interface Goal {
+export interface Goal extends GoalIdentity {
   title: string;
   pages: number | undefined;
   keeps: string[] | undefined;
@@ -49,12 +50,12 @@ export function readSqlBlocks(tree: MdxNode, file: string): SqlBlocks {
   const fail = (line: number, problem: string, hint: string): never => {
     throw new CourseError(`\`${file}:${String(line)}\`: ${problem}`, hint);
   };
-  for (const { type, lang, meta, line, value: code = '' } of descendants(tree)) {
+  for (const node of descendants(tree)) {
+    const { type, lang, line, value: code = '' } = node;
     if (type !== 'code' || !/^((pg)?sql|postgres(ql)?)$/i.test(lang ?? '')) continue;
     // A Markdown file is parsed with `<` and `{` escaped, also in its code.
     const value = file.endsWith('.md') ? code.replaceAll(/\\(?=[<{])/g, '') : code;
-    const matches = [...(meta ?? '').matchAll(/([^\s=]+)(?:=(?:"([^"]*)"|(\S*)))?/g)];
-    const options = new Map(matches.map(([, name = '', quoted, bare]) => [name, quoted ?? bare ?? '']));
+    const options = fenceOptions(node);
     const part = (['check', 'solution', 'right', 'trick'] as const).find((name) => options.has(name));
     if (options.has('skip')) continue;
     if (part || options.has('hidden') || options.has('parameters')) blocks.hidden.push(line);
@@ -86,7 +87,17 @@ export function readSqlBlocks(tree: MdxNode, file: string): SqlBlocks {
       const goal =
         title === undefined
           ? {}
-          : { goal: { title, pages, keeps, checks: [], rightAnswers: [], tricks: [] } };
+          : {
+              goal: {
+                ...goalIdentity(node, file),
+                title,
+                pages,
+                keeps,
+                checks: [],
+                rightAnswers: [],
+                tricks: [],
+              },
+            };
       blocks.shown.push({ file, line, text, isCell, setup: [...blocks.setup], errors, ...goal });
     } else blocks.setup.push({ line, text: bindParameters(value, parameters) });
   }

@@ -25,9 +25,32 @@ export function saveEdit(storage: ItemStorage, cell: string, edit: CellEdit | un
 export const editedCellsIn = (storage: KeyValueStorage, lesson: string): string[] =>
   keysIn(storage, portableKey('cell', `${lesson}/`)).map((key) => key.slice(portableKey('cell', '').length));
 
-export const isGoalMet = (storage: ItemStorage, cell: string): boolean =>
-  storage.getItem(portableKey('goal', cell)) !== null;
+/** `goal` is `<lesson>/<ID>`. */
+export const isGoalMet = (storage: ItemStorage, goal: string): boolean =>
+  storage.getItem(portableKey('goal', goal)) !== null;
 
 /** A met goal stays met. Throws if storage is full or blocked. */
-export const markGoalMet = (storage: ItemStorage, cell: string, now: Date): void =>
-  storage.setItem(portableKey('goal', cell), now.toISOString());
+export const markGoalMet = (storage: ItemStorage, goal: string, now: Date): void =>
+  storage.setItem(portableKey('goal', goal), now.toISOString());
+
+export interface GoalCount {
+  met: number;
+  total: number;
+}
+
+/** Counts a lesson's goals. `attribute` has their IDs, separated by spaces. */
+export function countGoals(
+  storage: ItemStorage | undefined,
+  lesson: string,
+  attribute: string | undefined,
+): GoalCount {
+  const ids = attribute?.split(' ') ?? [];
+  const met = ids.filter((id) => storage && isGoalMet(storage, `${lesson}/${id}`));
+  return { met: met.length, total: ids.length };
+}
+
+/** “goal met” or “2 of 3 goals met”. Empty if none is met. */
+export function formatGoalsMet({ met, total }: GoalCount): string {
+  if (met === 0) return '';
+  return total === 1 ? 'goal met' : `${met} of ${total} goals met`;
+}

@@ -1,5 +1,6 @@
 import type { Failure } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
+import type { SnippetResult } from '../../../grading/core/snippet.ts';
 import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import { onErased } from '../../../browser/storage/erasure.ts';
 import { SnippetOutput } from './snippet-output.ts';
@@ -45,6 +46,11 @@ class RunnableCode extends HTMLElement {
     this.querySelector('.goal-met')?.toggleAttribute('hidden', !this.#saved?.isGoalMet());
   }
 
+  #showVerdict(html: string): void {
+    const verdict = this.querySelector('[data-verdict]');
+    if (verdict) verdict.innerHTML = html;
+  }
+
   #onRunKeys(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -56,6 +62,8 @@ class RunnableCode extends HTMLElement {
     this.#running?.abort();
     this.#running = undefined;
     delete this.dataset.hasData;
+    delete this.dataset.hasRun;
+    this.#showVerdict('');
     this.#editing?.reset();
     this.#output?.restore();
     this.#setState('Recorded output', false);
@@ -98,9 +106,16 @@ class RunnableCode extends HTMLElement {
 
   async #runProgram(signal: AbortSignal): Promise<void> {
     this.#output?.begin();
-    const failure = await this.#execute(signal);
+    this.#showVerdict('');
+    this.dataset.hasRun = '';
+    const text = this.#editing?.text ?? '';
+    const { failure, goal } = await this.#execute(text, signal);
     if (signal !== this.#running?.signal) return; // Another run has started, or the code was reset.
     this.#output?.end(failure && { level: 'error', text: formatFailure(failure) });
+    if (goal?.isMet) this.#saved?.markGoalMet();
+    this.#showGoal();
+    this.#showVerdict(goal?.html ?? '');
+    if (this.#editing?.text === text) this.#editing.editor?.markErrors(errorMarks(failure, text));
     const lines = plural(this.#output?.count ?? 0, 'line');
     this.#setState(
       signal.aborted ? `Stopped after ${lines}` : failure ? 'The program failed' : `It printed ${lines}`,
@@ -108,18 +123,19 @@ class RunnableCode extends HTMLElement {
     );
   }
 
-  async #execute(signal: AbortSignal): Promise<Failure | undefined> {
+  async #execute(text: string, signal: AbortSignal): Promise<SnippetResult> {
     let message = '';
     const showError = (error: string): void => this.#setState((message = error), true);
     const run = await loadWithRetry('The code runner', loadRunner, showError, signal);
-    if (!run) return signal.aborted ? undefined : { kind: 'crash', message };
+    if (!run) return signal.aborted ? {} : { failure: { kind: 'crash', message } };
     if (message) this.#setState('Running…', true);
     const result = await run(
-      this.#editing?.text ?? '',
+      text,
+      this.dataset.suite,
       (line) => signal.aborted || this.#output?.add(line),
       signal,
     );
-    return result.ok || signal.aborted ? undefined : result.failure;
+    return signal.aborted ? {} : result;
   }
 
   #setState(state: string, running: boolean): void {
@@ -135,8 +151,20 @@ class RunnableCode extends HTMLElement {
   }
 }
 
-const formatFailure = ({ message, location }: Failure): string =>
-  location ? `${message} (line ${location.line})` : message;
+function formatFailure({ kind, message, location, why = '' }: Failure): string {
+  // The engine's message would speak of a test.
+  if (kind === 'timeout') return `The program did not finish in time, and was stopped.\n${why}`;
+  return location ? `${message} (line ${location.line})` : message;
+}
+
+/** Where to underline a failure in `text`. The editor shows no line numbers. */
+function errorMarks(failure: Failure | undefined, text: string): { offset: number; message: string }[] {
+  if (!failure?.location) return [];
+  const { line, column } = failure.location;
+  const linesAbove = text.split('\n').slice(0, line - 1);
+  const lineStart = linesAbove.reduce((sum, above) => sum + above.length + 1, 0);
+  return [{ offset: lineStart + column - 1, message: failure.message }];
+}
 
 customElements.define('runnable-code', RunnableCode);
 showEarlierEdits();

@@ -40,6 +40,7 @@ export function openSavedCell(element: HTMLElement): SavedCell {
   let id = `${page}/${fingerprint({ original, goal: element.dataset.goal ?? '' })}`;
   while (cells.has(id)) id += '+';
   cells.set(id, element);
+  const goal = `${page}/${element.dataset.goalId ?? ''}`;
   const cell: SavedCell = {
     id,
     original,
@@ -49,8 +50,8 @@ export function openSavedCell(element: HTMLElement): SavedCell {
       const edit = text === original ? undefined : { position, text };
       tryStorage(() => saveEdit(progressStorage, id, edit, new Date()));
     },
-    isGoalMet: () => tryStorage(() => isGoalMet(progressStorage, id)) ?? false,
-    markGoalMet: () => tryStorage(() => markGoalMet(progressStorage, id, new Date())),
+    isGoalMet: () => tryStorage(() => isGoalMet(progressStorage, goal)) ?? false,
+    markGoalMet: () => tryStorage(() => markGoalMet(progressStorage, goal, new Date())),
   };
   adoptTabDraft(cell);
   return cell;

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { goalsAttribute } from '../../src/loaders/lessons/goal-list.ts';
+import { readLesson, readLessons } from '../../src/loaders/lessons/lesson-files.ts';
+import { parseMdx } from '../../src/loaders/lessons/mdx-tree.ts';
+import { readTypeScriptGoals } from '../../src/loaders/lessons/typescript-goal.ts';
+
+/** The names under which release 1.2.0 stored met goals. */
+const releasedGoals = {
+  'partitioning/range-or-hash': ['17druswy4ds'],
+  'designs/job-scheduler': ['ef3imlxpty', '27eqrhw12wh'],
+  'designs/payments': ['1gi0pjs97so'],
+  'designs/ticket-booking': ['ytm5ctky2i'],
+  'dataflow/vector-search': ['1zx0pkoph43'],
+  'data/indexes': ['286cush54n2', 'o6vwfsav0s', '1frqx5wtonp'],
+  'data/storage-engines': ['n5qm4sohd3'],
+  'consistency/all-or-nothing': ['1sit9gge5go'],
+  'consistency/isolation': ['1hznvub8o6j'],
+  'consistency/two-phase-commit': ['mcqyqjmxz4'],
+};
+
+test.for(Object.entries(releasedGoals))('the goals of %s keep their ticks', async ([id, released]) => {
+  const { mdx, file } = await readLesson(id);
+  expect(goalsAttribute(mdx, file)?.split(' ')).toEqual(expect.arrayContaining(released));
+});
+
+test('every goal in TypeScript has an ID, a hint, its solution’s output, and at most 60 lines', async () => {
+  const goals = (await readLessons()).flatMap(({ mdx, file }) =>
+    readTypeScriptGoals(parseMdx(mdx, file), file),
+  );
+  const lacking = goals.filter(
+    ({ isIdDerived, hint, solution, starter }) =>
+      isIdDerived || !hint || !solution.output || starter.text.split('\n').length > 60,
+  );
+  expect(goals).not.toEqual([]);
+  expect(lacking.map(({ id }) => id)).toEqual([]);
+});
