@@ -9,8 +9,18 @@ export interface StepListener {
   print(text: string): void;
 }
 
+/** What that recorder learns about the test doubles around the code under test. */
+export interface EnvironmentListener {
+  addCall(name: string, args: readonly unknown[]): Record<'returned' | 'threw', (outcome: unknown) => void>;
+  /** Returns the name that is shown, which has a number if it was taken. */
+  addState(name: string, read: () => unknown): string;
+}
+
 /** The disk behind each node's `env.storage`. Filled only while a test's steps are recorded. */
 export const nodeDisks = new WeakMap<object, { readonly contents: object }>();
 
 /** Set only while a test's steps are recorded. `lockstep/kit` does not export this. */
-export const stepHooks: { listener?: StepListener | undefined } = {};
+export const stepHooks: {
+  listener?: StepListener | undefined;
+  environment?: EnvironmentListener | undefined;
+} = {};
