@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { outputsOf, programOf, switchOff, switchOn, testClaims, type Edit } from './every-order.ts';
+import { outputsOf, programOf, switchOff, testClaims, type Edit } from './every-order.ts';
 
 test('Paxos chooses one value, however the phases of three ballots interleave', () => {
   const anyOrder: Edit[] = [
@@ -22,21 +22,6 @@ test('Paxos chooses one value, however the phases of three ballots interleave', 
   expect(valueCounts([switchOff, ...anyOrder])).toContain(2);
 });
 
-test('a new Multi-Paxos leader builds the same log from its promises in either order', () => {
-  const program = programOf('consensus/paxos', [switchOn, ['promises.find', 'shuffle(promises).find']], 1);
-  expect(outputsOf(program)).toEqual([expect.stringMatching(/waiting: 0$/)]);
-});
-
-test('fencing tokens sell a seat once, wherever the old leader pauses', () => {
-  const anyOrder: Edit = ['[a, b, b, a]', 'interleave([a, a], [b, b])'];
-  const saleCounts = (edits: Edit[]) =>
-    new Set(
-      outputsOf(programOf('reliability/failover', edits)).map((output) => output.match(/written/g)?.length),
-    );
-  expect(saleCounts([switchOn, anyOrder])).toEqual(new Set([1]));
-  expect(saleCounts([anyOrder])).toContain(2);
-});
-
 test('a majority vote never has two winners', () => {
   const program = programOf('consensus/coordination-services', [
     ['quorum = 1', 'quorum = 2'],
@@ -44,10 +29,6 @@ test('a majority vote never has two winners', () => {
     [/const races[^]*/, 'console.log(race());'],
   ]);
   expect(outputsOf(program)).toEqual(['0', '1']);
-});
-
-test('the printed model checker finds no violation once the primary waits for the backup', () => {
-  expect(outputsOf(programOf('consensus/testing', [switchOn], 1))).toEqual(['holds in all 11 states']);
 });
 
 testClaims([

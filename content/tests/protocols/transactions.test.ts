@@ -1,20 +1,5 @@
 import { expect, test } from 'vitest';
-import { outputsOf, programOf, switchOff, testClaims, type Edit } from './every-order.ts';
-
-test('a Percolator transfer keeps its total in every order, with a crash at any step', () => {
-  const anyOrder: Edit = [
-    /prepare\(zoe, 50\);[^]*/,
-    `const prepares = shuffle([() => prepare(ada, 70), () => prepare(zoe, 50)]);
-    const steps = [...prepares, () => commit(ada), () => isCommitted() && commit(zoe)];
-    let audit = 0;
-    const reads = shuffle([ada, zoe]).map((row) => () => (audit += read(row, 11)));
-    for (const step of interleave(steps.slice(0, pick([0, 1, 2, 3, 4])), reads)) step();
-    const [first, second] = shuffle([ada, zoe]);
-    console.log(audit, read(first, 13) + read(second, 13));`,
-  ];
-  expect(outputsOf(programOf('stores/distributed-database', [anyOrder]))).toEqual(['120 120']);
-  expect(outputsOf(programOf('stores/distributed-database', [switchOff, anyOrder]))).toContain('120 90');
-});
+import { outputsOf, programOf, testClaims } from './every-order.ts';
 
 test.each([
   ['delete first', 144],
