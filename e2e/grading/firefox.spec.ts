@@ -63,7 +63,6 @@ test('Firefox completes the whole journey, and grades a wrong, a correct and a l
 });
 
 test('with storage blocked, Firefox says so and still grades a kata @other-browser', async () => {
-  test.setTimeout(240_000);
   const { solution } = await loadKata(`${katasDir}/lru-cache`);
   using host = await startChangingHost();
   // The setting that blocks all cookies also denies storage, caches, locks and channels.

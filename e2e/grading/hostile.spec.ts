@@ -21,9 +21,6 @@ const stage = {
   code: compileModule(suite, 'stage.hidden.test.ts'),
 };
 
-/** Code that never ends is given up to six times as long on a busy machine. */
-test.describe.configure({ timeout: 240_000 });
-
 const requestFor = (hostile: HostileSubmission): GradeRequest => ({
   files: filesOf(hostile),
   stages: [stage],

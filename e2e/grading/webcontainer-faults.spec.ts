@@ -68,7 +68,6 @@ test('the diagnostics contact the host only on request, pass, and give a report 
   standIn: { host },
 }) => {
   test.skip(process.platform === 'win32', 'The stand-in’s shell needs a POSIX shell and process groups.');
-  test.setTimeout(300_000);
   const origins = new Set<string>();
   page.on('request', (request) => origins.add(new URL(request.url()).origin));
   // It must be the first page: the stand-in cannot be allowed in a page that the service worker serves.

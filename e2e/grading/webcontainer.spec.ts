@@ -69,11 +69,9 @@ const extending: HostileSubmission = {
 };
 
 for (const badDescriptors of [false, true]) {
-  test(`lets no hostile submission pass${badDescriptors ? ', where only `process.stdout` can write' : ''}`, async ({
+  test(`lets no hostile submission pass${badDescriptors ? ', where only `process.stdout` can write @slow' : ''}`, async ({
     containerPage,
   }) => {
-    // Each endless loop is given up to six times its limit on a busy machine.
-    test.setTimeout(240_000);
     await containerPage.open({ badDescriptors });
     await containerPage.boot();
     const path = 'stage.hidden.test.ts';

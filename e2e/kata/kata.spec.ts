@@ -38,8 +38,6 @@ test('a wrong solution gets an explained failure, a correct one passes, and both
 });
 
 test('an endless loop is reported, and the tests after it still get verdicts @slow', async ({ page }) => {
-  // A loop is given up to six times as long on a busy machine.
-  test.setTimeout(150_000);
   await openKata(page);
   await fillEditor(page, correct.replace('return this.#use(key)?.value;', 'while (true) {}'));
   await page.getByRole('button', { name: 'Submit' }).click();

@@ -16,7 +16,6 @@ class TestOwn:
 `;
 
 test('Python moves to a folder and back, with the same verdicts @slow', async ({ page }, { outputDir }) => {
-  test.setTimeout(300_000);
   await openKata(page, 'percentiles/python');
   await fillEditor(page, '# From the page.\n');
   const zip = await (await downloadProject(page)).path();

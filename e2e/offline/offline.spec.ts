@@ -59,7 +59,6 @@ test('the course download is atomic, and afterwards any kata works offline @main
   page,
   context,
 }) => {
-  test.setTimeout(240_000);
   using host = await startChangingHost();
   await page.goto(`${host.origin}/offline/`);
   host.unreachable = /search\.json/;

@@ -22,7 +22,6 @@ const lockstep = (...args: string[]): string =>
 test.describe.configure({ mode: 'default' });
 
 test.beforeAll(async () => {
-  test.setTimeout(300_000); // It builds a site.
   temp = await mkdtemp(join(tmpdir(), 'lockstep-own-'));
   const course = join(temp, 'course');
   lockstep('course', 'new', course);
