@@ -22,5 +22,6 @@ export const benches: Record<string, () => Promise<{ default: Bench }>> = {
   'lab-baseline': () => import('./lab-baseline.ts'),
   page: () => import('./page.ts'),
   sql: () => import('./sql.ts'),
+  goals: () => import('./goals.ts'),
   build: () => import('./build.ts'),
 };

@@ -1,26 +1,10 @@
-import { expect, test, type Locator } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { startChangingHost } from '../support/changing-host.ts';
-import { editorKeys } from '../support/kata-page.ts';
+import { button, run, state, write } from '../support/cell.ts';
 import { skipPrecacheCookie } from '../support/serve.ts';
 import { sqlJourney } from '../support/sql-journey.ts';
 
 const lesson = '/lessons/data/indexes/';
-const button = (cell: Locator, name: string): Locator => cell.getByRole('button', { name, exact: true });
-const state = (cell: Locator): Locator => cell.getByRole('status');
-
-async function write(cell: Locator, text: string): Promise<void> {
-  await cell.locator('.runnable-code').click();
-  await expect(cell).toContainText('to leave the editor');
-  await cell.page().keyboard.press(`${editorKeys.modifier}+a`);
-  await cell.page().keyboard.insertText(text);
-}
-
-async function run(cell: Locator, text?: string): Promise<Locator> {
-  if (text !== undefined) await write(cell, text);
-  await button(cell, 'Run').click();
-  await expect(button(cell, 'Stop')).toBeHidden();
-  return cell.getByRole('log');
-}
 
 test('an SQL cell downloads PostgreSQL on the first Run, and checks its goal @main', async ({ page }) => {
   const downloads: string[] = [];

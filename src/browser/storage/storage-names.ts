@@ -34,7 +34,7 @@ export const keyAreas = {
   quiz: 'local', // <lesson>/<question>: when it was answered, and in how many tries
   mistake: 'local', // <lesson>/<question>: when it was answered wrongly, or corrected
   cell: 'local', // <lesson>/<cell>: the reader's edit of a snippet or SQL cell
-  goal: 'local', // <lesson>/<cell>: when its goal was met
+  goal: 'local', // <lesson>/<goal>: when it was met
   skip: 'local', // <lesson>, <kata> or challenges/<challenge>: when it was skipped on a track
   card: 'local', // <card>: its review schedule
 

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
   acceptsAll,
@@ -35,6 +36,12 @@ test('a goal with two right answers and two tricks is proven', async () => {
 test('a goal without tricks or an ID gets advice', async () => {
   const reminders = [expect.stringContaining('ts trick'), expect.stringMatching(/add `id=\w+`/)];
   expect(await resultsOf(goalMdx().replace('id=once', ''))).toMatchObject([{ problems: [] }, { reminders }]);
+});
+
+test('the guide’s example is proven', async () => {
+  const guide = readFileSync('content/guide/writing-lessons.md', 'utf8');
+  const [example = ''] = /<Runnable path="versions.ts">[^]*?<\/Runnable>/.exec(guide) ?? [];
+  expect(await resultsOf(example)).toMatchObject([{ problems: [] }, { reminders: [expect.any(String)] }]);
 });
 
 test.for([

@@ -1,0 +1,22 @@
+/** Operates a lesson's cell, in SQL or TypeScript. */
+import { expect, type Locator } from '@playwright/test';
+import { editorKeys } from './kata-page.ts';
+
+export const button = (cell: Locator, name: string): Locator =>
+  cell.getByRole('button', { name, exact: true });
+export const state = (cell: Locator): Locator => cell.getByRole('status');
+
+export async function write(cell: Locator, text: string): Promise<void> {
+  await cell.locator('.runnable-code').click();
+  await expect(cell).toContainText('to leave the editor');
+  await cell.page().keyboard.press(`${editorKeys.modifier}+a`);
+  await cell.page().keyboard.insertText(text);
+}
+
+export async function run(cell: Locator, text?: string): Promise<Locator> {
+  if (text !== undefined) await write(cell, text);
+  await button(cell, 'Run').click();
+  // A loop is given up to six times its limit on a busy machine.
+  await expect(button(cell, 'Stop')).toBeHidden({ timeout: 90_000 });
+  return cell.getByRole('log');
+}
