@@ -61,3 +61,12 @@ it('runs only the solution and each stage of the starter in a smoke check', () =
     'starter: wait',
   ]);
 });
+
+it.each([
+  ['order', [{ stages: ['order'] }, { stages: ['bound', 'wait'], coreOnly: true }]],
+  ['wait', [{ stages: ['order', 'bound', 'wait'] }]],
+])('runs an edge impostor of stage %s through the core tests of any later stages', (stage, expected) => {
+  const impostors = [{ name: 'lax', stage, test: 'rejects NaN', kind: 'edge' as const }];
+  const planned = planRuns({ ...outline, impostors }, 'full');
+  expect(planned.filter(({ subject }) => subject === 'impostors/lax')).toMatchObject(expected);
+});

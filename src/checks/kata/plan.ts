@@ -1,10 +1,19 @@
+import type { TestKind } from '../../domain/kata/kata.ts';
+
+interface ImpostorOutline {
+  name: string;
+  stage: string;
+  test: string;
+  kind?: TestKind;
+}
+
 /** The parts of a kata that determine its runs. Stages are IDs, in order. */
 export interface KataOutline {
   stages: readonly string[];
   /** Paths of the sample tests. */
   samples: readonly string[];
   hasCoreSolution?: boolean;
-  impostors: readonly { name: string; stage: string; test: string }[];
+  impostors: readonly ImpostorOutline[];
 }
 
 /**
@@ -21,24 +30,27 @@ export interface PlannedRun {
   stages: readonly string[];
   /** The ID of the only test to run. By default all tests run. */
   only?: string;
+  /** Leaves out the edge tests. */
+  coreOnly?: boolean;
   /** By default tests run in source order. */
   shuffleSeed?: number;
 }
 
 const shuffleSeed = 1;
 
+const hidden = (subject: string, stages: readonly string[]): PlannedRun => ({
+  subject,
+  suites: 'hidden',
+  stages,
+});
+
 /**
  * Plans the runs that check a kata. The starter runs each stage alone, so that one stage cannot fail because
  * of another. The starter and the solution also run shuffled, to reveal verdicts that depend on order or
- * randomness. An impostor runs once, up to the stage that must catch it, since later failures prove nothing.
+ * randomness.
  */
 export function planRuns(outline: KataOutline, depth: Depth): PlannedRun[] {
   const { stages, samples, hasCoreSolution, impostors } = outline;
-  const hidden = (subject: string, ids: readonly string[]): PlannedRun => ({
-    subject,
-    suites: 'hidden',
-    stages: ids,
-  });
   const basic = [hidden('solution', stages), ...stages.map((stage) => hidden('starter', [stage]))];
   if (depth === 'smoke') return basic;
   const sampled = samples.length > 0 ? ['starter', 'solution'] : [];
@@ -47,10 +59,20 @@ export function planRuns(outline: KataOutline, depth: Depth): PlannedRun[] {
     ...['starter', 'solution'].map((subject) => ({ ...hidden(subject, stages), shuffleSeed })),
     ...sampled.map((subject) => ({ subject, suites: 'samples' as const, stages: samples })),
     ...(hasCoreSolution ? [hidden('core-solution', stages)] : []),
-    ...impostors.map(({ name, stage, test }) =>
-      depth === 'quick'
-        ? { ...hidden(`impostors/${name}`, [stage]), only: `${stage} › ${test}` }
-        : hidden(`impostors/${name}`, stages.slice(0, stages.indexOf(stage) + 1)),
-    ),
+    ...impostors.flatMap((impostor) => planImpostor(impostor, stages, depth)),
   ];
+}
+
+/**
+ * The runs of an impostor, up to the stage that must catch it. One that breaks only an edge rule also runs the core
+ * tests of the later stages, because a learner who skips that rule must be able to solve the kata.
+ */
+function planImpostor(impostor: ImpostorOutline, stages: readonly string[], depth: Depth): PlannedRun[] {
+  const { name, stage, test, kind } = impostor;
+  const subject = `impostors/${name}`;
+  if (depth === 'quick') return [{ ...hidden(subject, [stage]), only: `${stage} › ${test}` }];
+  const next = stages.indexOf(stage) + 1;
+  const untilCaught = hidden(subject, stages.slice(0, next));
+  if (kind !== 'edge' || next === stages.length) return [untilCaught];
+  return [untilCaught, { ...hidden(subject, stages.slice(next)), coreOnly: true }];
 }

@@ -55,6 +55,7 @@ export function startTrials(
       limits,
       stopAtFailure: false,
       only: run.only,
+      coreOnly: run.coreOnly,
       ...(run.shuffleSeed !== undefined && { shuffleSeed: run.shuffleSeed }),
     };
     return {

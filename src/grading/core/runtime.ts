@@ -42,6 +42,8 @@ export interface Job {
   decided: string[];
   /** The ID of a single test to run. All tests run if it is absent or matches none; `null` only lists them. */
   only?: string | null | undefined;
+  /** Leaves out the edge tests. */
+  coreOnly?: boolean | undefined;
   /** Ends the run at the first stage whose core tests fail, because later stages build on earlier ones. */
   stopAtFailure: boolean;
   /** Seed for shuffling the tests. Without it they run in source order. */

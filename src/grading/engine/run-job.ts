@@ -2,7 +2,7 @@ import * as vitest from 'vitest';
 import * as kit from 'lockstep/kit';
 import { processError, startTests } from 'vitest/internal/browser';
 import type { RunnerTestSuite } from 'vitest';
-import { javascriptTag } from '../../domain/kata/core-tests.ts';
+import { edgeTag, javascriptTag } from '../../domain/kata/core-tests.ts';
 import { isProgrammingError } from '../../domain/programming-error.ts';
 import type { Failure } from '../../domain/report.ts';
 import { chosenSeed } from '../../kit/chosen-seed.ts';
@@ -177,7 +177,7 @@ function prepareStage(
     decided: new Set(job.decided),
     only: job.only,
     sources: sourcesOf(job),
-    leftOutTag: python && javascriptTag,
+    leftOutTag: job.coreOnly ? edgeTag : python && javascriptTag,
     host,
     detailsOf,
     draftTests: job.record ? draftTests : undefined,

@@ -109,3 +109,15 @@ it.each([
     checkHeadline({ ...claim, name: 'fifo' }, report([stage('bound', { [claim.test]: test })])),
   ).toHaveLength(count);
 });
+
+it('rejects a core test of a later stage that catches an edge impostor', () => {
+  const lax = { stage: 'order', test: 'rejects NaN', kind: 'edge' } as const;
+  const reference = report([stage('order', { 'rejects NaN': { outcome: 'passed', edge: true } })]);
+  const caught = trial([stage('order', { 'rejects NaN': { outcome: 'failed', edge: true } })]);
+  const later = (outcome: 'passed' | 'failed') =>
+    trial([stage('bound', { 'is full': outcome })], { coreOnly: true });
+  expect(checkImpostor(lax, reference, [caught, later('passed')])).toEqual([]);
+  expect(checkImpostor(lax, reference, [caught, later('failed')])).toEqual([
+    'breaks only an edge rule, but fails the core of stage `bound`, in `is full`: move the edge rule out of the core tests',
+  ]);
+});

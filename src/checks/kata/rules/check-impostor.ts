@@ -1,5 +1,5 @@
 import { kindOf } from '../../../domain/kata/core-tests.ts';
-import type { Failure, Report, TestReport } from '../../../domain/report.ts';
+import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
 import { closestMatches } from '../../../loaders/closest-matches.ts';
 import type { LoadedImpostor } from '../../../loaders/katas/impostors.ts';
 import type { Trial } from '../trials.ts';
@@ -13,7 +13,7 @@ export const catchesImpostor = ({ outcome }: TestReport): boolean =>
 
 /**
  * An impostor must pass every stage before the one that it names, and fail exactly there in the test that it
- * names. One that an edge test catches must pass that stage's core tests.
+ * names. One that an edge test catches must pass the core tests of every stage.
  */
 export function checkImpostor(claim: Claim, solution: Report, trials: readonly Trial[]): string[] {
   const unknown = checkTestExists(claim, testsIn(solution));
@@ -24,14 +24,15 @@ export function checkImpostor(claim: Claim, solution: Report, trials: readonly T
       `\`${claim.test}\` is ${named.edge ? 'an edge' : 'a core'} test: write \`kind: ${kindOf(named)}\`, or name another test`,
     ];
   if (trials.length === 0) return ['the impostor was not run'];
+  return [...new Set(trials.flatMap((trial) => checkTrial(claim, trial)))];
+}
+
+function checkTrial(claim: Claim, { run, report }: Trial): string[] {
+  if (run.coreOnly) return checkLaterStages(report);
   return [
-    ...new Set(
-      trials.flatMap(({ run, report }) => [
-        ...checkEarlierStages(claim, report),
-        ...checkPassesCore(claim, report),
-        ...checkNamedTest(claim, report, run.only !== undefined),
-      ]),
-    ),
+    ...checkEarlierStages(claim, report),
+    ...checkPassesCore(claim, report),
+    ...checkNamedTest(claim, report, run.only !== undefined),
   ];
 }
 
@@ -48,12 +49,24 @@ function checkTestExists({ stage, test }: Claim, tests: readonly TestReport[]): 
 function checkEarlierStages({ stage }: Claim, report: Report): string[] {
   const at = report.stages.findIndex(({ id }) => id === stage);
   const failed = report.stages.slice(0, at).filter(({ state }) => state !== 'passed');
-  return failed.map(({ id, tests, failures }) => {
-    const caught = tests.filter((test) => test.outcome !== 'passed').map((test) => `\`${titleOf(test)}\``);
-    const by =
-      caught.length > 0 ? caught.join(', ') : failures[0] ? firstLine(failures[0]) : 'the stage as a whole';
-    return `already fails stage \`${id}\`, in ${by}: name that stage, or make the mistake subtler`;
-  });
+  return failed.map(
+    (earlier) =>
+      `already fails stage \`${earlier.id}\`, in ${whatFailed(earlier)}: name that stage, or make the mistake subtler`,
+  );
+}
+
+function checkLaterStages(report: Report): string[] {
+  const failed = report.stages.filter(({ state }) => state !== 'passed');
+  return failed.map(
+    (later) =>
+      `breaks only an edge rule, but fails the core of stage \`${later.id}\`, in ${whatFailed(later)}: move the edge rule out of the core tests`,
+  );
+}
+
+function whatFailed({ tests, failures }: StageReport): string {
+  const titles = tests.filter((test) => test.outcome !== 'passed').map((test) => `\`${titleOf(test)}\``);
+  if (titles.length > 0) return titles.join(', ');
+  return failures[0] ? firstLine(failures[0]) : 'the stage as a whole';
 }
 
 function checkPassesCore({ stage, kind }: Claim, report: Report): string[] {
