@@ -14,8 +14,9 @@ for (const loaded of (await loadKatas()).filter(({ coreSolution }) => coreSoluti
   it(`${slug}: every edge test has a goal, every goal has a test, and no stage has more than five`, async () => {
     const listing = { files: loaded.solution, stages: await bundleSuites(loaded), limits, only: null };
     const report = await grade({ ...listing, stopAtFailure: false }, runtime);
-    for (const [index, { id, goals = {} }] of stages.entries()) {
-      const titles = goalsOf(goals, report.stages[index]?.tests ?? []).map(({ title }) => title);
+    for (const [index, stage] of stages.entries()) {
+      const { id, features = {}, goals = features } = stage;
+      const titles = goalsOf(stage, report.stages[index]?.tests ?? []).map(({ title }) => title);
       expect(titles, id).toEqual(Object.keys(goals));
       expect(titles.length, id).toBeLessThanOrEqual(5);
     }

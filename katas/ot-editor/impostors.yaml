@@ -907,7 +907,13 @@ sends-before-it-shows:
         put: const text = apply(this.#text, edit);
       - find: else this.#submit(edit);
         put: |-
-          else this.#submit(edit);
+          else {
+            try {
+              this.#submit(edit);
+            } finally {
+              this.#text = text;
+            }
+          }
           this.#text = text;
 
 sends-every-key:
@@ -941,9 +947,12 @@ sends-then-remembers:
             this.#inFlight = undefined;
             return;
           }
-          this.#send({ client: this.#id, number: this.#number + 1, revision: this.#revision, operation });
-          this.#inFlight = operation;
-          this.#number += 1;
+          try {
+            this.#send({ client: this.#id, number: this.#number + 1, revision: this.#revision, operation });
+          } finally {
+            this.#inFlight = operation;
+            this.#number += 1;
+          }
 
 server-counts-utf-16-units:
   stage: sync

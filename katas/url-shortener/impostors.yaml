@@ -1559,3 +1559,39 @@ own-host-is-a-constant:
     validation.ts:
       - find: const isLoop = hostOf(url) === hostOf(baseUrl);
         put: const isLoop = hostOf(url) === (baseUrl && 'sho.rt');
+
+rejects-underscores-in-hosts:
+  stage: refuse
+  kind: edge
+  test: 'accepts hosts with underscores and hyphens'
+  belief: 'A host name has only letters, digits, hyphens and dots.'
+  edits:
+    validation.ts:
+      - find: |-
+          if (!URL.canParse(url))
+        put: |-
+          if (!URL.canParse(url) || new URL(url).hostname.includes('_'))
+
+limits-top-level-domains:
+  stage: refuse
+  kind: edge
+  test: 'accepts any top-level domain'
+  belief: 'No top-level domain has more than ten letters.'
+  edits:
+    validation.ts:
+      - find: |-
+          if (!URL.canParse(url))
+        put: |-
+          if (!URL.canParse(url) || /\.[a-z]{11,}$/.test(hostOf(url)))
+
+rejects-stray-percent-signs:
+  stage: refuse
+  kind: edge
+  test: 'accepts a percent sign that encodes no valid text'
+  belief: 'Every percent sign in a URL starts an escape.'
+  edits:
+    validation.ts:
+      - find: |-
+          if (!URL.canParse(url))
+        put: |-
+          if (!URL.canParse(url) || /%(?![\da-f]{2})/i.test(url))

@@ -93,7 +93,8 @@ composes(
   'splits an insert by code points, including line breaks and accents',
   'Every function must count characters the way apply does.',
   ['', ['a\r\nb'], [2, cut(1), 1], ['a\rb']],
-  ['', ['e\u0301b'], [1, 'a', 2], ['ea\u0301b']],
+  // These letters have no precomposed form, so the edge rule about normalisation plays no part.
+  ['', ['x\u0301b'], [1, 'q', 2], ['xq\u0301b']],
 );
 
 composes(

@@ -105,7 +105,8 @@ export function createApp({ store, now, random, baseUrl, keys, cache, limit }: E
   }
 
   async function visit(code: string, method: string): Promise<Response> {
-    const { url, redirect, expiresAt } = requireActive(await loadCached(code));
+    const link = method === 'GET' ? await loadCached(code) : await load(code);
+    const { url, redirect, expiresAt } = requireActive(link);
     if (method === 'GET') await store.increment(`clicks:${code}`);
     const maxAge = Math.min(MAX_AGE_SECONDS, Math.floor(((expiresAt ?? Infinity) - now()) / 1_000));
     const cacheControl = redirect === 301 || redirect === 308 ? `public, max-age=${maxAge}` : 'no-store';

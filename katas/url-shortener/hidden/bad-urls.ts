@@ -107,32 +107,3 @@ it(
     }
   }),
 );
-
-for (const target of [
-  'http://example.com',
-  'HTTP://EXAMPLE.COM/',
-  'https://localhost:8080/',
-  'http://[::1]/',
-  'http://192.0.2.1/',
-  'https://example.com/@someone/a:b',
-  'https://example.com/?mail=a@b.example',
-  'https://example.com/#@',
-  'https://example.com?mail=a@b.example',
-  'https://example.com#a:b@c',
-  'https://example.com/?q=javascript:alert(1)',
-]) {
-  it(
-    `accepts ${target}`,
-    { tags: ['edge'] },
-    story('Validation that is too strict rejects unusual but valid links.', async (s) => {
-      const { site } = await startWithLink(s);
-      const code = await site.code({ url: target });
-      expect(await site.visit(code)).toMatchObject({ status: 302, location: target });
-      expect(await site.change('guide', { url: target })).toMatchObject({
-        status: 200,
-        body: { url: target },
-      });
-      expect(await site.visit('guide')).toMatchObject({ status: 302, location: target });
-    }),
-  );
-}

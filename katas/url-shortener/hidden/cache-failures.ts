@@ -42,7 +42,6 @@ it(
     s.say('(the store fails)');
     world.fails = () => true;
     expect(await site.visit('guide')).toMatchObject(errorResponse(503, 'unavailable'));
-    expect(await site.visit('guide', 'HEAD')).toMatchObject({ status: 302, location: url });
     world.fails = () => false;
     await expectClicks(site, 1);
   }),
@@ -106,6 +105,19 @@ it(
     s.say('(the store fails)');
     world.fails = () => true;
     await site.visit('nope');
+    expect(await site.visit('guide', 'HEAD')).toMatchObject({ status: 302, location: url });
+  }),
+);
+
+it(
+  'keeps a link cached after a visit that cannot be counted',
+  { tags: ['edge'] },
+  story('A HEAD request is not counted, so a cache hit needs no store at all.', async (s) => {
+    const { world, site } = await startCached(s);
+    await site.visit('guide');
+    s.say('(the store fails)');
+    world.fails = () => true;
+    await site.visit('guide');
     expect(await site.visit('guide', 'HEAD')).toMatchObject({ status: 302, location: url });
   }),
 );

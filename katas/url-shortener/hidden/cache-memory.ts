@@ -6,7 +6,7 @@ import { World } from './world';
 
 it(
   'frees the memory of evicted links',
-  { tags: ['edge'] },
+  { tags: ['edge', 'javascript'] },
   story('A cache that keeps references to evicted links eventually runs out of memory.', async (s) => {
     const world = new World();
     const store = world.store('the app');

@@ -26,13 +26,10 @@ it(
     async (s) => {
       const { world, site } = await startCached(s);
       await site.visit('guide');
-      for (const method of ['GET', 'GET', 'HEAD']) {
+      for (let hit = 0; hit < 2; hit++) {
         const before = world.calls.length;
-        expect(await site.visit('guide', method)).toMatchObject({ status: 302, location: url });
-        expect({ method, calls: world.callsSince(before).length }).toEqual({
-          method,
-          calls: method === 'GET' ? 1 : 0,
-        });
+        expect(await site.visit('guide')).toMatchObject({ status: 302, location: url });
+        expect(world.callsSince(before).length, 'the number of store calls').toBe(1);
       }
       await expectClicks(site, 3);
     },

@@ -4,6 +4,7 @@ import { expectBoth, isJson, startWithLink, url } from './one-link';
 import { errorResponse, start } from './site';
 import './changing';
 import './bad-urls';
+import './unusual-urls';
 import './loops';
 import './stored-urls';
 import './bodies';

@@ -134,7 +134,7 @@ export class Site {
       const response: unknown = await this.#app.fetch(request);
       if (response instanceof Response) return response;
     } catch (error) {
-      throw new Error(`fetch must always return a response, but it threw ${String(error)}`);
+      throw new Error(`fetch must always return a response, but it threw ${String(error)}`, { cause: error });
     } finally {
       count(-1);
     }

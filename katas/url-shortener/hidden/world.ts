@@ -1,4 +1,4 @@
-import { outcome, settle, virtualClock, type Story } from 'lockstep/kit';
+import { outcome, settle, showCall, showState, virtualClock, type ShownCall, type Story } from 'lockstep/kit';
 import type { Json, Store } from './env';
 
 /** One store call by one instance of the app. */
@@ -68,10 +68,21 @@ export class World {
   readonly running = new Map<string, number>();
   readonly #values = new Map<string, { json: string; expiresAt: number }>();
 
+  constructor() {
+    showState('store', () => new Map(this.keys().map((key) => [key, this.#get(key)])));
+  }
+
   store(instance: string): Store {
-    const call = <T>(op: keyof Store, key: string, run: () => T, rest: unknown[] = []): Promise<T> => {
+    const call = <T>(
+      op: keyof Store,
+      key: string,
+      run: () => T,
+      rest: unknown[] = [],
+      shownRest = rest,
+    ): Promise<T> => {
       const text = `store.${op}(${[key, ...rest].map((arg) => JSON.stringify(arg)).join(', ')})`;
-      return this.#call({ instance, op, key, text }, run);
+      const shown = showCall(`store.${op}`, [key, ...shownRest]);
+      return this.#call({ instance, op, key, text }, run, shown);
     };
     return {
       get: (key) => call('get', key, () => this.#get(key)),
@@ -86,7 +97,13 @@ export class World {
           [expected, value],
         ),
       increment: (key, by = 1, ttlMs = Infinity) =>
-        call('increment', key, () => this.#increment(key, by, ttlMs), [by]),
+        call(
+          'increment',
+          key,
+          () => this.#increment(key, by, ttlMs),
+          [by],
+          ttlMs === Infinity ? [by] : [by, ttlMs],
+        ),
       delete: (key) => call('delete', key, () => this.#has(key) && this.#values.delete(key)),
     };
   }
@@ -169,7 +186,7 @@ export class World {
     await this.quiet();
   }
 
-  #call<T>(call: Call, run: () => T): Promise<T> {
+  #call<T>(call: Call, run: () => T, shown: ShownCall): Promise<T> {
     this.calls.push(call);
     return new Promise((resolve, reject) => {
       let reply = () => {};
@@ -177,8 +194,10 @@ export class World {
         try {
           if (this.fails(call)) throw this.failure;
           const result = run();
+          shown.returned(result);
           reply = () => resolve(result);
         } catch (error) {
+          shown.threw(error);
           reply = () => reject(error as Error);
         }
       };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TestRef } from '../report.ts';
-import { goalsOf } from './goals.ts';
+import { featuresOf, goalsOf } from './goals.ts';
 
 const edge = (...path: string[]): TestRef => ({ id: path.join(), stage: 's', path, edge: true });
 
@@ -10,7 +10,7 @@ const titles = (...args: Parameters<typeof goalsOf>) =>
 it('gives each edge test to the first goal that claims it, and omits empty goals', () => {
   const goals = { Reject: ['RangeError'], Unused: ['nothing'], Keys: ['key'], Rest: [] };
   const core = { id: 'core key', stage: 's', path: ['core key'] };
-  expect(titles(goals, [edge('NaN key'), core, edge('RangeError for a key'), edge('is fast')])).toEqual([
+  expect(titles({ goals }, [edge('NaN key'), core, edge('RangeError for a key'), edge('is fast')])).toEqual([
     ['Reject', 'RangeError for a key'],
     ['Keys', 'NaN key'],
     ['Rest', 'is fast'],
@@ -22,4 +22,16 @@ it('groups by describe in a kata without goals', () => {
     ['options', 'options,a', 'options,c'],
     ['Handle the edge cases', 'b'],
   ]);
+});
+
+it('groups core tests only in a stage with features, which also serve as its goals', () => {
+  const features = { Cache: [], Keys: ['key'] };
+  const core = { id: 'next key', stage: 's', path: ['next key'] };
+  const tests = [core, edge('is fast')];
+  expect(featuresOf({ features }, tests)).toEqual([
+    { title: 'Cache', tests: [edge('is fast')] },
+    { title: 'Keys', tests: [core] },
+  ]);
+  expect(titles({ features }, tests)).toEqual([['Cache', 'is fast']]);
+  expect(featuresOf({ goals: features }, tests)).toEqual([]);
 });

@@ -47,6 +47,9 @@ const limitsSchema = z.strictObject({
 });
 export type Limits = z.infer<typeof limitsSchema>;
 
+/** For each group's title, phrases to look for in the titles of tests. */
+const testGroupsSchema = z.record(z.string().min(3).max(60), z.array(z.string().min(1)));
+
 /** One step of a kata: `suite` is a file in `hidden/`; `lesson` is `<part>/<lesson>`. */
 const stageSchema = z.strictObject({
   id: slug,
@@ -69,11 +72,15 @@ const stageSchema = z.strictObject({
   file: sourceFile
     .optional()
     .describe('the starter file to edit in this stage; by default the kata’s `entry`'),
-  goals: z
-    .record(z.string().min(3).max(60), z.array(z.string().min(1)))
+  goals: testGroupsSchema
     .optional()
     .describe(
-      'groups the edge tests by name: a test belongs to the first goal with a phrase that its title contains, or with no phrases',
+      'groups the edge tests by name: a test belongs to the first goal with a phrase that its title contains, or else to the one with no phrases',
+    ),
+  features: testGroupsSchema
+    .optional()
+    .describe(
+      'groups the core tests of a stage with independent parts, in the format of `goals`; without `goals`, also its edge tests',
     ),
   points: z
     .number()

@@ -68,6 +68,12 @@ export const openEdgeTests = ({ state, tests }: StageReport): TestReport[] =>
 
 export const isMet = ({ tests }: Goal<TestReport>): boolean => passedIn(tests) === tests.length;
 
+/** A group of edge tests is optional, so it stays `open` and never fails. */
+export function goalStatus(goal: Goal<TestReport>): 'passed' | 'open' | 'failed' {
+  if (isMet(goal)) return 'passed';
+  return goal.tests.every(({ edge }) => edge) ? 'open' : 'failed';
+}
+
 /** `2 of 5 passed`. */
 export const goalProgress = ({ tests }: Goal<TestReport>): string =>
   `${passedIn(tests)} of ${tests.length} passed`;

@@ -49,3 +49,30 @@ it('calls lines “the last” only if they are', () => {
     '  1',
   ]);
 });
+
+it('lists the failures of a stage by feature', () => {
+  const test = (title: string, message?: string): TestReport => ({
+    id: title,
+    stage: 's',
+    path: [title],
+    outcome: message ? 'failed' : 'passed',
+    failures: message ? [{ kind: 'assertion', message }] : [],
+    console: [],
+  });
+  const tests = [test('caches', 'a miss'), test('limits', 'no 429'), test('limits again'), test('keys')];
+  const report = { id: 's', state: 'failed' as const, tests, failures: [], console: [] };
+  const stage = {
+    id: 's',
+    title: 'S',
+    number: 1,
+    features: { Cache: [], Limiter: ['limits'], Keys: ['keys'] },
+  };
+  const lines = plain(formatStage(stage, report, { verbose: false, isSingleTest: false, samples: false }));
+  expect(lines.filter(Boolean).slice(1, 6)).toEqual([
+    '  ✗ Cache  0 of 1 passed',
+    '  ✗ Limiter  1 of 2 passed',
+    '    ✗ 1.2 limits',
+    '  ✓ Keys  1 of 1 passed',
+    '  ✗ 1.1 caches',
+  ]);
+});

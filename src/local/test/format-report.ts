@@ -1,7 +1,7 @@
 import { coreState } from '../../domain/kata/core-tests.ts';
 import type { ReportFile } from '../../domain/kata/folder-schemas.ts';
 import { folderPaths } from '../../domain/kata/folder.ts';
-import { goalsOf, type Goal } from '../../domain/kata/goals.ts';
+import { featuresOf, goalsOf, type Goal } from '../../domain/kata/goals.ts';
 import type { StageReport, TestReport } from '../../domain/report.ts';
 import { indent, paragraphs } from '../../domain/text.ts';
 import { hasRootCause, isFailed, leadingFailure } from '../../grading/verdict/failure-groups.ts';
@@ -10,7 +10,7 @@ import {
   formatDuration,
   goalProgress,
   goalsSummary,
-  isMet,
+  goalStatus,
   openEdgeTests,
   outcomeLabels,
   reportSummary,
@@ -55,7 +55,8 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
       isSingleTest || test === lead || (isFailed(test) ? verbose : showsOutput && test.console.length > 0),
   );
   const edges = state === 'passed' ? openEdgeTests(report) : [];
-  const goals = goalsOf(stage.goals, report.tests);
+  const goals = goalsOf(stage, report.tests);
+  const features = failed.length > 0 && !isSingleTest ? featuresOf(stage, decidingTests(report)) : [];
   const list = (tests: readonly TestReport[]): string[] => {
     const rest = tests.filter((test) => !inFull.includes(test));
     const more = rest.length - maxListedTests;
@@ -65,8 +66,8 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
     ];
   };
   const goalLines = (goal: Goal<TestReport>): string[] => [
-    `${isMet(goal) ? style.green('✓') : style.yellow('○')} ${plainLine(goal.title)}  ${style.dim(goalProgress(goal))}`,
-    ...indent(list(edges.filter((test) => goal.tests.includes(test)).slice(0, 1))),
+    `${goalMark(goal)} ${plainLine(goal.title)}  ${style.dim(goalProgress(goal))}`,
+    ...indent(list([...failed, ...edges].filter((test) => goal.tests.includes(test)).slice(0, 1))),
   ];
   const details = (test: TestReport): string[] => [line(test), ...indent(testDetails(test, verbose))];
   const cause = lead && hasRootCause(lead) ? lead : undefined;
@@ -81,7 +82,7 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
         ]
       : [],
     list(report.tests.filter(({ skipReason }) => skipReason !== undefined)),
-    list(failed),
+    features.length > 0 ? features.flatMap(goalLines) : list(failed),
     ...inFull.filter((test) => test !== cause).map(details),
     lead && !isSingleTest ? rerunHint(lead, numberOf(lead), options) : [],
   );
@@ -89,6 +90,11 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
 }
 
 const maxListedTests = 8;
+
+function goalMark(goal: Goal<TestReport>): string {
+  const marks = { passed: style.green('✓'), open: style.yellow('○'), failed: style.red('✗') };
+  return marks[goalStatus(goal)];
+}
 
 function testLine({ outcome, edge, path, skipReason }: TestReport, number: string | undefined): string {
   const isOptional = edge || skipReason !== undefined;

@@ -6,7 +6,7 @@ import type { LearnerFolder } from '../folder.ts';
 import { UsageError } from '../local-error.ts';
 
 /** A stage of the kata, or one of the learner's test files. Stages count from 1. */
-export interface NumberedStage extends Pick<Stage, 'id' | 'title' | 'goals'> {
+export interface NumberedStage extends Pick<Stage, 'id' | 'title' | 'goals' | 'features'> {
   number: number;
 }
 

@@ -1,9 +1,10 @@
 import { coreState } from '../../../../domain/kata/core-tests.ts';
-import { goalsOf } from '../../../../domain/kata/goals.ts';
+import { featuresOf, goalsOf } from '../../../../domain/kata/goals.ts';
 import type { StageReport, TestReport } from '../../../../domain/report.ts';
 import { sectionOf, showInBrief } from '../../page/current-stage.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { foldKey, reportFoldKey, type StageAccess } from '../../verdict/stages.ts';
+import { leadingFailure } from '../../../../grading/verdict/failure-groups.ts';
 import {
   decidingTests,
   formatDuration,
@@ -18,7 +19,7 @@ import type { Stepping } from './loop-note.tsx';
 import { StageHelp } from './stage-help.tsx';
 import { StatusIcon } from './status-icon.tsx';
 import { TestsView } from './tests-view.tsx';
-import type { TestKind } from '../../../../domain/kata/kata.ts';
+import type { Stage, TestKind } from '../../../../domain/kata/kata.ts';
 import { CopyTestButton } from './copy-test-button.tsx';
 
 interface StageProps {
@@ -104,16 +105,25 @@ function testActions({ workspace, id, access, isFromFile }: StageProps) {
     : { onReveal, stepping, onRunOnly: (test: TestReport) => void workspace.grade('run', test) };
 }
 
+const stageOf = ({ workspace, id }: StageProps): Stage | undefined =>
+  workspace.kata.stages.find((stage) => stage.id === id);
+
 function CoreResults(props: ResultsProps) {
   const { report } = props;
   const actions = testActions(props);
+  const tests = decidingTests(report);
+  const features = report.state === 'running' ? [] : featuresOf(stageOf(props), tests);
   return (
     <>
       {report.failures.map((failure, index) => (
         <FailureView key={index} failure={failure} onReveal={actions.onReveal} />
       ))}
       <ConsoleLines lines={report.console} />
-      <TestsView state={coreState(report)} tests={decidingTests(report)} {...actions} />
+      {features.length > 0 ? (
+        <GoalsView goals={features} lead={leadingFailure(tests)} {...actions} />
+      ) : (
+        <TestsView state={coreState(report)} tests={tests} {...actions} />
+      )}
     </>
   );
 }
@@ -122,12 +132,12 @@ function CoreResults(props: ResultsProps) {
 function EdgeResults(props: ResultsProps) {
   const { report, workspace, id } = props;
   if (openEdgeTests(report).length === 0) return null;
-  const goals = goalsOf(workspace.kata.stages.find((stage) => stage.id === id)?.goals, report.tests);
+  const goals = goalsOf(stageOf(props), report.tests);
   const fold = foldOf(props, 'edge');
-  const rules = sectionOf(id)?.querySelector<HTMLDetailsElement>('.edge-cases');
+  const rules = [...(sectionOf(id)?.querySelectorAll('.edge-cases') ?? [])];
   const showRules = (): void => {
-    rules?.setAttribute('open', '');
-    showInBrief(workspace.layout, rules?.querySelector('summary') ?? undefined);
+    for (const list of rules) list.setAttribute('open', '');
+    showInBrief(workspace.layout, rules[0]?.querySelector('summary') ?? undefined);
   };
   return (
     <details class="folded edge-results" {...fold}>
@@ -136,7 +146,7 @@ function EdgeResults(props: ResultsProps) {
         <>
           <p class="soft">
             Edge cases never block a stage. Handle all of them to harden the kata.{' '}
-            {rules && (
+            {rules.length > 0 && (
               <button type="button" class="link" onClick={showRules}>
                 Read their rules
               </button>
