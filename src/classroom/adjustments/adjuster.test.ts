@@ -3,6 +3,8 @@ import { writeContents } from '../class-fixture.ts';
 import { FakeClass, full, half, work } from '../fake-class-fixture.ts';
 import { parseRoster } from '../students/read-roster.ts';
 import type { Roster } from '../students/roster.ts';
+import { readAdjustments } from './adjustments.ts';
+import { applyAdjustments, classRowsOf } from './apply-adjustments.ts';
 import { covers, parseScope, type Scope } from './scope.ts';
 
 const rosterOf = (...lines: string[]): Roster => parseRoster(Buffer.from(lines.join('\n')));
@@ -37,6 +39,10 @@ it.each<[string, string[], number[], RegExp?]>([
   ['a repeated class-wide row', ['*,tiny,,10,Curve', '*,tiny,,10,Curve'], [60, 60, 100], /the same reason/],
   ['a repeated own row', ['2,tiny,,5,Appeal', 'bb,tiny,,5,Appeal'], [50, 60, 100], /one decision.*: Bo\./],
   ['names that resemble a scope', ['all,tiny,,1,Bonus', 'late,tiny,7,,Oral'], [51, 50, 100, 7], /: Late /],
+  ['any letter case', ['*LATE,Tiny,,- 5 points,Late', 'BB,katas/TINY,,+1,Bonus'], [50, 46, 95]],
+  ['rows without a reason add up', ['*late,tiny,,-5', '*late,tiny,,-2,', 'Bo,tiny,,1,'], [50, 44, 93]],
+  ['a repeated row without a reason', ['*,tiny,,-5,', '*,tiny,,-5,'], [45, 45, 95], /not applied/],
+  ['an extension without a reason', ['*late,tiny,,-5,', 'Bo,tiny,,0,'], [50, 45, 95], /waives.*: Bo\./],
   ['a guessed scope', ['everyone,tiny,,10,Curve'], [50, 50, 100], /Write `\*` for the whole class/],
   [
     'a deadline without times',
@@ -72,7 +78,7 @@ it('adjusts each member of a team once, gives a team an extension, and leaves a 
     '4,Di,Draft (not submitted),',
   );
   const paths = ['Red_8', 'Blue_9', 'Di_4'].map((name) => `${name}_assignsubmission_file/counter.ts`);
-  await adjust(room, '*,tiny,,5,Curve', '*late,tiny,,-20,Late', 'Blue,tiny,,0,Late');
+  await adjust(room, '*,tiny,,5,Curve', '*late,tiny,,-20,Late', 'BLUE,tiny,,0,Late');
   const { points } = await room.grade(Object.fromEntries(paths.map((path) => [path, half])), {
     roster: teams,
   });
@@ -143,4 +149,37 @@ it('flags points that override a later attempt, until the row is confirmed', asy
   expect(table[2]?.['notes']).toContain('“Absent” overrides a later attempt, which earns 100 points.');
   await adjust(room, 'Bo,tiny,60,,Appeal', 'Cy,tiny,0,,Too late');
   expect((await room.grade(second)).warnings).toMatch(/overrides a later attempt.*: Bo\./);
+});
+
+it.each([
+  ['*late,tiny,,-10%,Late', 14],
+  ['*late,tiny,50 %,,Late', 10],
+  ['Bo,tiny,,"+2,5%",Bonus', 16.5],
+])('takes the percentage in %s of the maximum', async (row, expected) => {
+  const room = new FakeClass();
+  await adjust(room, row);
+  const rows = await readAdjustments(room.out);
+  const entry = { submission: 'Bo', source: '', files: {}, notes: [], attempt: { late: true } };
+  const ownRows = rows.filter(({ scope }) => !scope);
+  const inputs = { earned: 16, max: 20, classRows: classRowsOf(rows), ownRows };
+  expect(applyAdjustments(entry, inputs, () => false).adjusted).toBe(expected);
+});
+
+it('tells students what lateness cost them, but not the instructor’s reasons', async () => {
+  const room = new FakeClass();
+  await adjust(room, '*late,tiny,,-60,Secret', 'Bo,tiny,,5,Bonus', 'Cy,tiny,90,,Appeal');
+  const { table } = await room.grade(files, { roster });
+  const [ada, bo, cy] = await Promise.all(table.map(({ feedback }) => room.read(feedback)));
+  expect(ada).not.toContain('late');
+  expect(bo).toContain('handed in late, which cost 50 points.');
+  expect(bo).not.toContain('Secret');
+  expect(cy).toContain('handed in late.');
+});
+
+it('ends grades.csv with the points of each stage, before adjustments', async () => {
+  const room = new FakeClass();
+  await adjust(room, '*late,tiny,,-10,Late');
+  const { table } = await room.grade({ ...files, 'di_4_94_essay.pdf': '' });
+  expect(Object.keys(table[0] ?? {}).slice(21)).toEqual(['feedback', 'tiny/up points', 'tiny/down points']);
+  expect(table.map((row) => Object.values(row).slice(22).join())).toEqual(['50,0', '50,0', '50,50', ',']);
 });

@@ -27,13 +27,19 @@ it.each([
   'Bo,tiny,1,1,Both',
   'Bo,tiny,,,Neither',
   'Bo,tiny,ten,,Word',
-  'Bo,tiny,1,,',
+  'Bo,tiny,,%,Sign',
+  'Bo,,1,,No kata',
   'Bo,tiny,1,,Too,many,cells',
 ])('rejects the row %s', async (row) => {
   await expect(readAdjustments(await folderWith(row))).rejects.toThrow(row);
 });
 
-it.each(['Cy,tiny,,-5,Late', 'Bo,other,,-5,Late', 'Bo,tiny,,2,Bonus'])(
+it.each(['-5', '−10 %'])('suggests `change` for %s under `points`', async (amount) => {
+  const dir = await folderWith(`*late,tiny,${amount},,Late`);
+  await expect(readAdjustments(dir)).rejects.toThrow(`move ${amount} to \`change\``);
+});
+
+it.each(['Cy,tiny,,-5,Late', 'Cy,tiny,,-2.5%,', 'Cy,tiny,12.5%,,', 'Bo,other,,-5,Late', 'Bo,tiny,,2,Bonus'])(
   'merges %s once, with its own columns',
   async (row) => {
     const out = await folderWith('Bo,tiny,,-5,Late');
@@ -47,7 +53,7 @@ it.each(['Cy,tiny,,-5,Late', 'Bo,other,,-5,Late', 'Bo,tiny,,2,Bonus'])(
   },
 );
 
-it.each(['Bo,tiny,,-4,Late', 'Bo,tiny,,-5,Overdue', 'Bo,tiny,70,,Appeal'])(
+it.each(['Bo,tiny,,-4,Late', 'Bo,tiny,,-5%,Late', 'Bo,tiny,,-5,Overdue', 'Bo,tiny,70,,Appeal'])(
   'merges nothing if %s disagrees',
   async (row) => {
     const out = await folderWith('Bo,tiny,,-5,Late');

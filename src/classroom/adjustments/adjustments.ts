@@ -17,6 +17,9 @@ export interface Adjustment {
   kata: string;
   points: number | undefined;
   change: number | undefined;
+  /** Whether the number is a percentage of the kata's maximum. */
+  isPercentage: boolean;
+  /** May be empty. */
   reason: string;
   /** The folder that `merge` first copied it from and a hash of its rows, as in `monday@1f2e3d4c`. Otherwise empty. */
   origin: string;
@@ -50,7 +53,7 @@ export async function readAdjustments(dir: string): Promise<Adjustment[]> {
     if (code === 'ENOENT' || code === 'ENOTDIR') return [];
     throw new CourseError(
       `\`${adjustmentsPath(dir)}\` cannot be read: ${message.replace(/\.$/, '')}`,
-      'Each row needs a `student`, a `kata`, a `reason`, and a number under either `points` or `change`. Quote a cell that has a comma.',
+      'Each row needs a `student`, a `kata`, and a number or a percentage under either `points` or `change`. Quote a cell that has a comma.',
     );
   }
 }
@@ -62,31 +65,44 @@ function parseRow(cells: readonly string[], names: readonly string[], delimiter:
   const [student = '', kata = '', points = '', change = '', reason = '', origin = ''] = known.map(
     (name) => cells[names.indexOf(name)],
   );
-  const number = Number((points || change).replace(',', '.').replace(/[−–]/, '-'));
+  const { number, isPercentage } = parseAmount(points || change);
   const hasOneNumber = (points === '') !== (change === '') && Number.isFinite(number);
   // An unquoted comma in the reason moves its rest into the next column.
   const hasStrayCell = cells.slice(names.length).join('') !== '' || !/^$|@[\da-f]{8}$/.test(origin);
-  if (!hasOneNumber || [student, kata, reason].includes('') || hasStrayCell)
-    throw new Error(`the row “${cells.join(delimiter)}” is not valid`);
+  const row = `the row “${cells.join(delimiter)}”`;
+  if (!hasOneNumber || student === '' || kata === '' || hasStrayCell) throw new Error(`${row} is not valid`);
+  if (points !== '' && number < 0)
+    throw new Error(`${row} sets negative \`points\`. To deduct points, move ${points} to \`change\``);
   return {
     student,
     scope: parseScope(student),
     kata,
     points: points ? number : undefined,
     change: change ? number : undefined,
+    isPercentage,
     reason,
     origin,
     extra,
   };
 }
 
-export const cellsOf = ({ student, kata, points, change, reason }: Adjustment): Cell[] => [
-  student,
-  kata,
-  points ?? null,
-  change ?? null,
-  reason,
-];
+/** Reads `5`, `−2,5`, `- 5 points` or `-10 %`. `number` is NaN for anything else. */
+function parseAmount(text: string): { number: number; isPercentage: boolean } {
+  const digits = text
+    .replace(/\s*(?:%|points?|pts?)$/i, '')
+    .replace(/^[-−–—]\s*/, '-')
+    .replace(/^\+\s*/, '')
+    .replace(',', '.');
+  return { number: digits === '' ? NaN : Number(digits), isPercentage: text.endsWith('%') };
+}
+
+export function cellsOf({ student, kata, points, change, isPercentage, reason }: Adjustment): Cell[] {
+  const toCell = (amount: number | undefined): Cell => {
+    if (amount === undefined) return null;
+    return isPercentage ? `${String(amount)}%` : amount;
+  };
+  return [student, kata, toCell(points), toCell(change), reason];
+}
 
 /** Replaces `adjustments.csv` in `dir`. Throws a `CourseError` instead if the file would be too large to read. */
 export async function writeAdjustments(
@@ -110,15 +126,25 @@ export async function writeAdjustments(
   writeFileAtomically(adjustmentsPath(dir), text);
 }
 
-/** The exercise that a row names. A challenge's slug is enough, unless a kata has it too. */
-export const exerciseOf = ({ kata }: Adjustment, known: readonly string[]): string =>
-  [kata, challengeId(kata)].find((id) => known.includes(id)) ?? kata;
+/** The exercise that a row names, in any letter case. A challenge's slug is enough, unless a kata has it too. */
+export function exerciseOf({ kata }: Adjustment, known: readonly string[]): string {
+  const name = kata.toLowerCase().replaceAll(/[\s_]+/g, '-');
+  const candidates = [name.replace(/^katas\//, ''), challengeId(name)];
+  return candidates.find((id) => known.includes(id)) ?? kata;
+}
 
 /** The reason without a full stop, for use in a sentence. */
-export const reasonOf = ({ reason }: Adjustment): string => reason.replace(/\.$/, '');
+export const reasonOf = ({ reason }: Adjustment): string => reason.replace(/\.$/, '') || 'no reason given';
 
 export const haveSameReason = (one: Adjustment, other: Adjustment): boolean =>
   reasonOf(one).toLowerCase() === reasonOf(other).toLowerCase();
+
+export const haveSameAmount = (one: Adjustment, other: Adjustment): boolean =>
+  one.points === other.points && one.change === other.change && one.isPercentage === other.isPercentage;
+
+/** Whether two rows have the same reason or, if neither has one, the same amount. */
+export const repeats = (one: Adjustment, other: Adjustment): boolean =>
+  haveSameReason(one, other) && (one.reason !== '' || haveSameAmount(one, other));
 
 /** Whether two rows name their student and their exercise in the same words. */
 export const haveSameNames = (one: Adjustment, other: Adjustment): boolean =>

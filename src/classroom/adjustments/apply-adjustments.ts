@@ -3,7 +3,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { plural } from '../../domain/text.ts';
 import { roundPoints } from '../../domain/scoring/points.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
-import { conflicts, haveSameNames, haveSameReason, reasonOf, type Adjustment } from './adjustments.ts';
+import {
+  conflicts,
+  haveSameNames,
+  haveSameReason,
+  reasonOf,
+  repeats,
+  type Adjustment,
+} from './adjustments.ts';
 import type { Predates } from './overrides.ts';
 import { covers, type Scope } from './scope.ts';
 
@@ -13,6 +20,7 @@ export type ClassRow = Adjustment & { scope: Scope };
 export interface GradeInputs {
   /** The points of the verdict, or null without one. */
   earned: number | null;
+  /** Infinite if the exercise does not load. */
   max: number;
   classRows: readonly ClassRow[];
   /** The rows that name the student or their team, in the order of the file. */
@@ -23,9 +31,7 @@ export interface GradeInputs {
 export function classRowsOf(rows: readonly Adjustment[]): ClassRow[] {
   const distinct: ClassRow[] = [];
   for (const row of rows.filter((one): one is ClassRow => one.scope !== undefined)) {
-    const isRepeat = distinct.some(
-      (one) => haveSameReason(one, row) && isDeepStrictEqual(one.scope, row.scope),
-    );
+    const isRepeat = distinct.some((one) => repeats(one, row) && isDeepStrictEqual(one.scope, row.scope));
     if (!isRepeat) distinct.push(row);
   }
   const isForAll = ({ scope }: ClassRow): boolean => scope.kind === 'all';
@@ -49,12 +55,16 @@ function withPoints(
   adjusted: number,
   row: Adjustment,
 ): LedgerEntry {
-  const note = `Adjusted from ${String(before ?? 'no grade')} to ${String(adjusted)}: ${reasonOf(row)}.`;
+  const share = row.isPercentage ? ` (${String(row.points ?? row.change)} % of the maximum)` : '';
+  const note = `Adjusted from ${String(before ?? 'no grade')} to ${String(adjusted)}${share}: ${reasonOf(row)}.`;
   return { ...withNote(entry, note), adjusted };
 }
 
-const pointsAfter = (before: number, { points = before, change = 0 }: Adjustment): number =>
-  Math.max(0, roundPoints(points + change));
+function pointsAfter(before: number, { points, change = 0, isPercentage }: Adjustment, max: number): number {
+  const unit = isPercentage ? max / 100 : 1;
+  const after = points === undefined ? before + change * unit : points * unit;
+  return Math.max(0, roundPoints(after));
+}
 
 /** Class-wide rows change only graded work, and leave a draft a draft. */
 export function applyClassRows(
@@ -64,7 +74,7 @@ export function applyClassRows(
   let result = entry;
   for (const row of classRows) {
     const coverage = covers(row.scope, entry.attempt);
-    const isReplaced = ownRows.some((own) => haveSameReason(own, row));
+    const isReplaced = row.reason !== '' && ownRows.some((own) => haveSameReason(own, row));
     if (coverage === false || isReplaced) continue;
     if (earned === null || coverage !== true) {
       const why = earned === null || coverage === true ? 'they have no graded work' : coverage.unknown;
@@ -74,9 +84,11 @@ export function applyClassRows(
     const before = result.adjusted ?? earned;
     // For late work, `points` is a cap.
     const limit = row.scope.kind !== 'all' && row.points !== undefined ? before : max;
-    const wanted = pointsAfter(before, row);
+    const wanted = pointsAfter(before, row, max);
     const after = Math.min(limit, wanted);
     if (after !== before) result = withPoints(result, before, after, row);
+    if (row.scope.kind !== 'all')
+      result = { ...result, latePenalty: roundPoints((result.latePenalty ?? 0) + before - after) };
     if (wanted > max) result = withNote(result, `“${reasonOf(row)}” stops at the maximum of ${String(max)}.`);
   }
   return result;
@@ -94,7 +106,7 @@ export function applyAdjustments(entry: LedgerEntry, inputs: GradeInputs, predat
   let result = afterClass;
   for (const row of ownRows) {
     const before = result.adjusted ?? earned;
-    const twin = applied.find((one) => areFromTwoFiles(one, row) && haveSameReason(one, row));
+    const twin = applied.find((one) => areFromTwoFiles(one, row) && repeats(one, row));
     if (twin) {
       result = withWarning(
         result,
@@ -102,15 +114,26 @@ export function applyAdjustments(entry: LedgerEntry, inputs: GradeInputs, predat
         `The row of “${row.student}” is not applied: that of “${twin.student}” has the same reason.`,
       );
     } else if (before === null && row.points === undefined) {
-      result = withNote(result, `There are no points to change for “${row.reason}”.`);
+      result = withNote(result, `There are no points to change for “${reasonOf(row)}”.`);
+    } else if (row.isPercentage && max === Infinity) {
+      result = withWarning(result, 'A percentage is not applied, because the exercise does not load');
     } else {
-      result = { ...withPoints(result, before, pointsAfter(before ?? 0, row), row), draft: false };
+      result = { ...withPoints(result, before, pointsAfter(before ?? 0, row, max), row), draft: false };
       applied.push(row);
     }
   }
   if (hasSimilarRows(applied))
     result = withWarning(result, 'Adjusted by several rows that may be one decision, and all of them apply');
+  if (
+    afterClass.adjusted !== undefined &&
+    applied.some(({ change, reason }) => change === 0 && reason === '')
+  )
+    result = withWarning(
+      result,
+      'A change of 0 waives a class-wide row only if both rows give the same reason',
+    );
   const override = applied.findLast(({ points }) => points !== undefined);
+  if (override && result.latePenalty) result = { ...result, latePenalty: 0 };
   if (override && afterClass.adjusted !== undefined)
     result = withWarning(result, 'Their own `points` replace a class-wide adjustment');
   if (override && entry.downloads && !entry.isOtherWork && predates(override, entry.downloads))
@@ -121,7 +144,7 @@ export function applyAdjustments(entry: LedgerEntry, inputs: GradeInputs, predat
 
 function hasSimilarRows(rows: readonly Adjustment[]): boolean {
   const areSimilar = (one: Adjustment, other: Adjustment): boolean =>
-    areFromTwoFiles(one, other) ? conflicts(one, other) : haveSameReason(one, other);
+    areFromTwoFiles(one, other) ? conflicts(one, other) : repeats(one, other);
   return rows.some((one, index) => rows.slice(0, index).some((other) => areSimilar(one, other)));
 }
 

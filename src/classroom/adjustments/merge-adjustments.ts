@@ -8,6 +8,7 @@ import {
   adjustmentsPath,
   cellsOf,
   conflicts,
+  haveSameAmount,
   haveSameNames,
   haveSameReason,
   readAdjustments,
@@ -58,10 +59,7 @@ export async function mergeAdjustments(
 }
 
 const isSameDecision = (one: Row, other: Row): boolean =>
-  one.points === other.points &&
-  one.change === other.change &&
-  haveSameReason(one, other) &&
-  isDeepStrictEqual(one.grades, other.grades);
+  haveSameAmount(one, other) && haveSameReason(one, other) && isDeepStrictEqual(one.grades, other.grades);
 
 const isSameRow = (one: Row, other: Row): boolean => haveSameNames(one, other) && isSameDecision(one, other);
 

@@ -23,11 +23,11 @@ export const feedbackPage = (name: string, all: readonly Feedback[], css: string
       </body>
     </html> `.text;
 
-const kataView = ({ title, score, fileNotes, failure, stages, files }: Feedback): Html =>
+const kataView = ({ title, score, notes, failure, stages, files }: Feedback): Html =>
   html`<article>
     <h1>${title}</h1>
     <p class="standfirst">${score}</p>
-    ${fileNotes.map((note) => html`<p>${withInlineCode(note)}</p>`)} ${failure ? failureView(failure) : ''}
+    ${notes.map((note) => html`<p>${withInlineCode(note)}</p>`)} ${failure ? failureView(failure) : ''}
     ${stages.map((one) => stageView(one.stage, one.title, stageSummary(one)))}
     ${
       Object.keys(files).length > 0

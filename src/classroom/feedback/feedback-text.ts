@@ -12,10 +12,10 @@ import { formatScore, type Feedback, type StageFeedback } from './feedback.ts';
 export const feedbackText = (name: string, all: readonly Feedback[]): string =>
   `${paragraphs([`Feedback for ${plainLine(name)}`], ...all.map(kataLines)).join('\n')}\n`;
 
-const kataLines = ({ title, score, fileNotes, failure, stages }: Feedback): string[] =>
+const kataLines = ({ title, score, notes, failure, stages }: Feedback): string[] =>
   paragraphs(
     [`# ${plainLine(title)}: ${score}`],
-    fileNotes.map(plainLine),
+    notes.map(plainLine),
     failure ? failureLines(failure) : [],
     ...stages.map((one) => [
       `## ${plainLine(one.title)}: ${verdicts[one.stage.state]}, ${formatScore(one.earned, one.max)}`,

@@ -1,5 +1,6 @@
 import type { Files } from '../../domain/files.ts';
 import type { Failure, StageReport } from '../../domain/report.ts';
+import { plural } from '../../domain/text.ts';
 import type { Exercise } from '../exercise.ts';
 import { hasLoadError, type LedgerEntry } from '../results/ledger-entry.ts';
 import { earnedPoints, maxPoints, roundPoints, stagePoints } from '../../domain/scoring/points.ts';
@@ -13,8 +14,8 @@ export interface Feedback {
   title: string;
   /** `50 of 100 points`, or `Not graded`. */
   score: string;
-  /** Which of the student's files were graded, and which were not. */
-  fileNotes: readonly string[];
+  /** Whether the work was late, and which of the student's files were graded. */
+  notes: readonly string[];
   /** Why nothing was graded, or why the run ended early. */
   failure: Failure | undefined;
   stages: StageFeedback[];
@@ -41,13 +42,20 @@ export function toFeedback(
     problem = 'It was not graded.',
     files,
     adjusted,
+    attempt,
+    latePenalty,
     isLoadError,
     fileNotes = [],
-  }: Pick<LedgerEntry, 'report' | 'problem' | 'files' | 'adjusted' | 'isLoadError' | 'fileNotes'>,
+  }: Pick<
+    LedgerEntry,
+    'report' | 'problem' | 'files' | 'adjusted' | 'attempt' | 'latePenalty' | 'isLoadError' | 'fileNotes'
+  >,
   kata: Exercise | undefined,
   publicTests: PublicTests = {},
 ): Feedback {
   const title = kata?.title ?? 'Your submission';
+  const isLate = attempt?.late === true || latePenalty !== undefined;
+  const notes = isLate ? [describeLateness(latePenalty), ...fileNotes] : fileNotes;
   const own =
     kata &&
     adjusted !== undefined &&
@@ -57,7 +65,7 @@ export function toFeedback(
       title,
       score: own || 'Not graded',
       failure: { kind: 'error', message: hasLoadError({ isLoadError, problem }) ? testsNotRun : problem },
-      fileNotes,
+      notes,
       stages: [],
       files,
     };
@@ -65,7 +73,7 @@ export function toFeedback(
   return {
     title,
     score: own || formatScore(earnedPoints(kata, report), maxPoints(kata)),
-    fileNotes,
+    notes,
     failure: report.death,
     stages: report.stages.map((stage, index) => ({
       title: kata.stages.find(({ id }) => id === stage.id)?.title ?? stage.id,
@@ -76,5 +84,10 @@ export function toFeedback(
     files,
   };
 }
+
+const describeLateness = (penalty = 0): string =>
+  penalty > 0
+    ? `This work was handed in late, which cost ${plural(penalty, 'point')}.`
+    : 'This work was handed in late.';
 
 const testsNotRun = 'The tests could not be run. Your code did not cause this.';

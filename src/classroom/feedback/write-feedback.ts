@@ -88,7 +88,8 @@ export async function openFeedback(
       const isHidden = entry.report && !assignment.settings.revealPrivate;
       const publicTests = isHidden ? await loaded?.listPublicTests?.() : undefined;
       const own = toFeedback(entry, loaded?.kata, publicTests);
-      const shared = toFeedback({ ...entry, adjusted: undefined }, loaded?.kata, publicTests);
+      const unadjusted = { ...entry, adjusted: undefined, latePenalty: undefined };
+      const shared = toFeedback(unadjusted, loaded?.kata, publicTests);
       current.parts.push({ entry, own, shared });
       if (hasSeveral && loaded && !assignment.isUnknown)
         addToZips(

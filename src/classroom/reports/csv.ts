@@ -47,8 +47,11 @@ function quoted(value: string, unsafe: RegExp): string {
   return /[",;\s]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
-/** The columns of `grades.csv` in their order, by heading. */
-const columns: Record<string, (standing: Standing) => Cell> = {
+/** Columns in their order, by heading. */
+type Columns = Record<string, (standing: Standing) => Cell>;
+
+/** The first columns of `grades.csv`. Spreadsheets refer to them by position. */
+const fixedColumns: Columns = {
   submission: ({ submission }) => submission,
   kata: ({ kata }) => kata,
   version: ({ version }) => version,
@@ -73,8 +76,23 @@ const columns: Record<string, (standing: Standing) => Cell> = {
   feedback: ({ feedback }) => feedback,
 };
 
+/** A column of points for each stage of each exercise, such as `lru-cache/evict points`. */
+function stageColumns(standings: readonly Standing[]): Columns {
+  const graded = standings.filter(({ pointsByStage }) => pointsByStage.size > 0);
+  const stagesByKata = new Map(graded.map(({ kata, pointsByStage }) => [kata ?? '', pointsByStage]));
+  const columns: Columns = {};
+  for (const slug of [...stagesByKata.keys()].sort()) {
+    for (const stage of stagesByKata.get(slug)?.keys() ?? []) {
+      columns[`${slug}/${stage} points`] = ({ kata, pointsByStage }) =>
+        kata === slug ? (pointsByStage.get(stage) ?? null) : null;
+    }
+  }
+  return columns;
+}
+
 /** The text of `grades.csv`: one row per submission, with its progress and first failure. */
 export function gradesCsv(standings: readonly Standing[], separator?: Separator): string {
+  const columns = { ...fixedColumns, ...stageColumns(standings) };
   const rows = standings.map((standing) => Object.values(columns).map((cell) => cell(standing)));
   return toCsv([Object.keys(columns), ...rows], separator);
 }

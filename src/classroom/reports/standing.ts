@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../exercise.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
-import { maxPoints } from '../../domain/scoring/points.ts';
+import { maxPoints, roundPoints, stagePoints } from '../../domain/scoring/points.ts';
 import { toRow, type GradeRow } from '../row.ts';
 
 /** A submission's summary in the class reports. The code and the full report stay in the ledger. */
@@ -13,6 +13,8 @@ export interface Standing
   /** The same for the student's feedback file, which covers all katas of the assignment. */
   feedback: string;
   maxPoints: number | null;
+  /** The points before adjustments, by stage ID. Empty without a verdict. */
+  pointsByStage: ReadonlyMap<string, number>;
   /** As in `LedgerEntry` and `Student`. */
   rosterRow: number | undefined;
   anonymous: boolean;
@@ -25,6 +27,7 @@ export const toStanding = (entry: LedgerEntry, kata?: Exercise, assignment?: str
   page: `reports/${fileName(entry.submission, [entry.source, entry.kata ?? ''], entry.team && entry.rosterRow)}.html`,
   feedback: `feedback/${fileName(entry.submission, entry.rosterRow ?? ownerOf(entry), assignment)}.html`,
   maxPoints: kata ? maxPoints(kata) : null,
+  pointsByStage: pointsByStage(entry, kata),
   rosterRow: entry.rosterRow,
   team: entry.team,
   draft: entry.draft,
@@ -34,6 +37,13 @@ export const toStanding = (entry: LedgerEntry, kata?: Exercise, assignment?: str
   warnings: entry.warnings,
   anonymous: entry.student?.anonymous ?? false,
 });
+
+function pointsByStage({ report }: LedgerEntry, kata?: Exercise): Map<string, number> {
+  if (!report || !kata) return new Map();
+  const points = stagePoints(kata, report);
+  const earned = new Map(report.stages.map(({ id }, index) => [id, points[index]?.earned]));
+  return new Map(kata.stages.map(({ id }) => [id, roundPoints(earned.get(id) ?? 0)]));
+}
 
 /** Two students can type the same name into their files. */
 const ownerOf = ({ student, source }: LedgerEntry): string =>

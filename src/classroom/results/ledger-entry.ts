@@ -63,6 +63,8 @@ export interface Assessment {
   isOutdated?: boolean;
   /** The points after the instructor's adjustments. */
   adjusted?: number;
+  /** The points that the adjustments for late work deducted, if any of them covers the attempt. */
+  latePenalty?: number;
   /** The warnings about adjustments that list this student. */
   warnings?: string[];
   /** The downloads in which the student has this code. */

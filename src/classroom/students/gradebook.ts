@@ -76,9 +76,18 @@ export function openGradebook(
   ]);
   const namesByOwner = groupBy(options.names, findOwner);
   const membersOf = indexBy(roster?.students ?? [], ({ teams = [] }) => teams);
+  const teamNames = new Set(roster?.students.flatMap(({ teams = [] }) => teams));
+  const teamsByLowerCase = indexBy([...teamNames], (team) => [team.toLowerCase()]);
+  /** The roster's spelling of a team that `text` names in another letter case, or else `text`. */
+  const asTeam = (text: string): string => {
+    const [team = text, other] = teamsByLowerCase(text.toLowerCase());
+    return other === undefined && findOwner(text) === undefined ? team : text;
+  };
+  const namesOfTeam = indexBy(options.names, (name) => [asTeam(name)]);
   const toEntry = async (owner: string, attempts: readonly StoredEntry[]): Promise<LedgerEntry> => {
     const names = namesByOwner.get(owner) ?? [];
-    const namesOf = ({ team }: LedgerEntry): string[] => (team === undefined ? names : [...names, team]);
+    const namesOf = ({ team }: LedgerEntry): string[] =>
+      team === undefined ? names : [...names, team, ...namesOfTeam(team)];
     const worthOf = (attempt: LedgerEntry): number | null => options.worthOf(attempt, namesOf(attempt));
     const entry = await countAttempt(
       attempts,
@@ -113,7 +122,7 @@ export function openGradebook(
       problem: 'Nothing was handed in.',
       counted: { number: 0, of: 0, policy: options.policy ?? 'latest' },
     };
-    const names = [...(namesByOwner.get(owner) ?? []), ...teams];
+    const names = [...(namesByOwner.get(owner) ?? []), ...teams, ...teams.flatMap(namesOfTeam)];
     return missingKatas(owner, options.katas)
       .map((kata) => options.finish({ ...empty, kata }, names))
       .filter(({ adjusted }) => adjusted !== undefined);
@@ -122,7 +131,7 @@ export function openGradebook(
   return {
     ownersOf,
     ownersNamed(text) {
-      const owners = new Set([findOwner(text), ...membersOf(text).map(rosterOwner)]);
+      const owners = new Set([findOwner(text), ...membersOf(asTeam(text)).map(rosterOwner)]);
       return [...owners].filter((owner) => owner !== undefined);
     },
     add,
@@ -149,15 +158,23 @@ export function openGradebook(
   };
 }
 
-/** Finds the only owner with an ID, or else with another identifier, or else with a name. */
+/** Finds the only owner with an ID, or else with another identifier, or else with a name. Letter case only breaks ties. */
 function createDirectory(
   people: readonly (readonly [string, Pick<Student, 'id' | 'name' | 'email'> & { identifiers?: string[] }])[],
 ): (text: string) => string | undefined {
   const byId = indexBy(people, ([, { id }]) => [id]);
   const byIdentifier = indexBy(people, ([, { email, identifiers = [] }]) => [email, ...identifiers]);
   const bySpelling = indexBy(people, ([, { name }]) => spellingsOf(name));
+  const byLowerCase = indexBy(people, ([, { id, email, identifiers = [] }]) =>
+    [id, email, ...identifiers].map((identifier) => identifier?.toLowerCase()),
+  );
   return (text) => {
-    const candidates = [byId(text), byIdentifier(text), spellingsOf(text).flatMap(bySpelling)];
+    const candidates = [
+      byId(text),
+      byIdentifier(text),
+      spellingsOf(text).flatMap(bySpelling),
+      byLowerCase(text.toLowerCase()),
+    ];
     const fitting = candidates.find(({ length }) => length > 0) ?? [];
     const [owner, other] = new Set(fitting.map(([one]) => one));
     return other === undefined ? owner : undefined;

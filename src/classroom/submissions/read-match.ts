@@ -4,7 +4,7 @@ import { decodeText } from '../../domain/decode-text.ts';
 import { checkCount, checkSize, inputLimits } from '../../domain/input/limits.ts';
 import { isGeneratedPath } from '../../domain/kata/folder.ts';
 import { importCandidates } from '../../grading/compile/import-paths.ts';
-import { maxCodeBytes, type FileEntry } from './file-entries.ts';
+import { indexBy, maxCodeBytes, type FileEntry } from './file-entries.ts';
 import { isCode, type KataMatch } from './match-kata.ts';
 import { unreadable, type CodeWork, type Quote } from './submission.ts';
 
@@ -31,6 +31,7 @@ export async function readMatch(
   const files: Record<string, string> = {};
   const origins = new Map<string, string>();
   const notes: string[] = [];
+  const findImport = createImportFinder(all);
   let bytes = 0;
   try {
     for (const entry of queue) {
@@ -46,13 +47,17 @@ export async function readMatch(
       origins.set(path, entry.path);
       files[path] = text.replace(relativeSpecifier, (literal, specifier: string) => {
         const target = posix.join(posix.dirname(entry.path), specifier);
-        const imported = importCandidates(target)
-          .map((candidate) => all.get(candidate))
-          .find((file) => file && isCode(file.path));
+        const imported = findImport(target);
         if (!imported) return literal;
-        queue.add(imported);
-        if (entry.path.startsWith(folder) && !specifier.includes('..')) return literal;
-        const moved = posix.relative(posix.dirname(`/${path}`), `/${workspacePath(target)}`);
+        const { file, isExact } = imported;
+        queue.add(file);
+        if (isExact && entry.path.startsWith(folder) && !specifier.includes('..')) return literal;
+        const destination = workspacePath(isExact ? target : file.path);
+        if (!isExact)
+          notes.push(
+            `${quote(path)} imports ${quote(destination)} in another letter case: the import was corrected.`,
+          );
+        const moved = posix.relative(posix.dirname(`/${path}`), `/${destination}`);
         return literal.replace(specifier, () => (moved.startsWith('../') ? moved : `./${moved}`));
       });
     }
@@ -60,5 +65,21 @@ export async function readMatch(
     for (const { path } of queue) origins.set(workspacePath(path), path);
     return { ...unreadable(folder, (error as Error).message, kata), origins };
   }
-  return { path: folder, files, notes, origins, ...(kata !== undefined && { kata }) };
+  return { path: folder, files, notes: [...new Set(notes)], origins, ...(kata !== undefined && { kata }) };
+}
+
+type ImportFinder = (target: string) => { file: FileEntry; isExact: boolean } | undefined;
+
+/** Finds the file that an import names. Windows and macOS ignore letter case, so the only match in another case counts. */
+function createImportFinder(all: ReadonlyMap<string, FileEntry>): ImportFinder {
+  let byLowerCase: ((path: string) => FileEntry[]) | undefined;
+  return (target) => {
+    const candidates = importCandidates(target).filter((path) => isCode(path));
+    const [exact] = candidates.flatMap((path) => all.get(path) ?? []);
+    if (exact) return { file: exact, isExact: true };
+    byLowerCase ??= indexBy([...all.values()], ({ path }) => [path.toLowerCase()]);
+    const matches = candidates.map((path) => path.toLowerCase()).map(byLowerCase);
+    const [file, rival] = matches.find(({ length }) => length > 0) ?? [];
+    return file && !rival && isCode(file.path) ? { file, isExact: false } : undefined;
+  };
 }

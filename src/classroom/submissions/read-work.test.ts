@@ -120,3 +120,16 @@ it('takes the kata from the manifest if a folder has the main files of two', asy
   const found = await find(files, [...search.katas, ...(search.otherKatas ?? [])]);
   expect(found.map(({ kata }) => kata)).toEqual(['lock']);
 });
+
+it.each([
+  ['./limits', ['Limits.ts'], './Limits.ts'],
+  ['./Lib/LIMITS.js', ['lib/limits.ts'], './lib/limits.ts'],
+  ['./lib', ['Lib/index.ts'], './Lib/index.ts'],
+  ['./limits', ['Limits.ts', 'limits.ts'], './limits'],
+  ['./limits', ['Limits.ts', 'LIMITS.ts'], './limits'],
+])('reads an import of %s beside %j as %s', async (typed, paths, expected) => {
+  const helpers = Object.fromEntries(paths.map((path) => [path, 'export const cap = 1;']));
+  const [found] = await handIn({ 'lock.ts': `import { cap } from '${typed}';\n${ts}`, ...helpers });
+  expect(found?.files['lock.ts']).toContain(`'${expected}'`);
+  expect(JSON.stringify(found).includes('another letter case')).toBe(typed !== expected);
+});
