@@ -17,6 +17,7 @@ import { offlineFiles } from './src/integrations/offline-files.ts';
 import { prebuiltTypeChecker } from './src/integrations/prebuilt-type-checker.ts';
 import { publishedFiles } from './src/integrations/published-files.ts';
 import { pythonTexts } from './src/integrations/python-texts.ts';
+import { reloadCourse } from './src/integrations/reload-course.ts';
 import { fastBuild } from './src/integrations/fast-build.ts';
 import { courseRoot, root } from './src/loaders/root.ts';
 import serverConfig from './src/integrations/server-config.mjs';
@@ -52,6 +53,7 @@ export default defineConfig({
       babel: { ignore: [() => true] },
     }),
     includedMaterial(),
+    reloadCourse(),
     offlineFiles(),
     publishedFiles(),
     ...(site ? siteMap() : []),

@@ -1,42 +1,18 @@
 import { existsSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
+import { join, relative } from 'node:path';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { toPosixPath } from '../domain/text.ts';
 import { itemPath } from '../loaders/included/built-in.ts';
-import { includeFile } from '../loaders/included/include-list.ts';
-import { includedEntryAt, includedIds, isFromPackage, type ItemKind } from '../loaders/included/included.ts';
+import { includedIds, isFromPackage, type ItemKind } from '../loaders/included/included.ts';
 import { root } from '../loaders/root.ts';
 
-/** Gives Vite the files of included exercises, and reloads the dev server's pages when the selection changes. */
+/** Gives Vite the files of included exercises. */
 export const includedMaterial = (): AstroIntegration => ({
   name: 'lockstep:included-material',
   hooks: {
     'astro:config:setup': ({ updateConfig }) => {
       updateConfig({ vite: { plugins: [includedModules()] } });
-    },
-    'astro:server:setup': ({ server, refreshContent, logger }) => {
-      // Astro's own restart would not load the lessons again.
-      const reload = async (): Promise<void> => {
-        await refreshContent?.({});
-        for (const { moduleGraph, hot } of Object.values(server.environments)) {
-          moduleGraph.invalidateAll();
-          hot.send({ type: 'full-reload' });
-        }
-      };
-      let latestChange = 0;
-      const onFileEvent = async (event: string, path: string): Promise<void> => {
-        const isList = resolve(path) === includeFile;
-        if (!isList && (event === 'change' || !includedEntryAt(path))) return;
-        // Copying or deleting an exercise causes dozens of events.
-        const change = ++latestChange;
-        await setTimeout(200);
-        if (change === latestChange) await reload();
-      };
-      server.watcher.on('all', (event, path) => {
-        onFileEvent(event, path).catch((error: unknown) => logger.error((error as Error).message));
-      });
     },
   },
 });

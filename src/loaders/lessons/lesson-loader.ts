@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { ContentEntryType } from 'astro';
@@ -23,15 +24,19 @@ export function lessonLoader(): Loader {
     load: async (context) => {
       // Astro passes `entryTypes` to loaders, although the public type omits it.
       const { entryTypes } = context as LoaderContext & { entryTypes: EntryTypes };
-      // An included lesson, or a copy of one, also depends on the rest of the course, so its entry is never reused.
-      for (const id of includedIds('lessons')) context.store.delete(id);
-      const selection = [...included().keys()].join();
+      const { store } = context;
+      // A copy of an included lesson also depends on the rest of the course, so its entry is never reused.
+      const salt = included().size > 0 ? randomUUID() : '';
       const overrides = {
+        // `glob` deletes the entries that it has no file for, and Astro might save the store without them.
+        store: { ...store, keys: () => store.keys().filter((id) => !isFromPackage(`lessons/${id}`)) },
         entryTypes: withCourseParsing(entryTypes),
-        generateDigest: (contents: unknown) => context.generateDigest({ contents, selection }),
+        generateDigest: (contents: unknown) => context.generateDigest({ contents, salt }),
       };
       await files.load({ ...context, ...overrides });
       await storeIncludedLessons(context);
+      // `reload-course.ts` waits for this.
+      if (context.refreshContextData) context.refreshContextData['hasLoadedLessons'] = true;
     },
   };
 }

@@ -1,0 +1,54 @@
+/** Edits a small course under a real dev server. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { newCourse } from '../cli/new-course.ts';
+import { root } from '../loaders/root.ts';
+import { tempFolderForFile } from '../testing/temp-folder.ts';
+
+const course = join(tempFolderForFile(), 'course');
+const patiently = { timeout: 150_000, interval: 200 };
+
+/** Starts the server on a free port until the test ends, and returns its host. */
+async function startServer(): Promise<string> {
+  const args = [join(root, 'bin/lockstep.mjs'), '--course', course, 'dev', '--port', '0'];
+  // Astro serves no pages if it finds Vitest's variable.
+  const env = { ...process.env, VITEST: undefined, NODE_ENV: undefined, NO_COLOR: '1' };
+  const server = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  const exited = once(server, 'exit');
+  onTestFinished(async () => {
+    server.kill();
+    await exited;
+  });
+  let output = '';
+  server.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
+  return vi.waitUntil(() => /localhost:\d+/.exec(output)?.[0], patiently);
+}
+
+test('the dev server follows edits of a kata and of the list of included material', async () => {
+  await newCourse(course);
+  const host = await startServer();
+  const statusOf = async (path: string): Promise<number> => (await fetch(`http://${host}/${path}`)).status;
+  const textOf = async (path: string): Promise<string> => (await fetch(`http://${host}/${path}`)).text();
+  const kata = 'katas/bounded-queue';
+  expect(await statusOf(`${kata}/solution.json`)).toBe(200);
+
+  const socket = new WebSocket(`ws://${host}`, 'vite-hmr');
+  const messages: unknown[] = [];
+  socket.addEventListener('message', ({ data }) => messages.push(data));
+  await once(socket, 'open');
+  await appendFile(join(course, kata, 'solution/bounded-queue.ts'), '// Edited.\n');
+  await expect.poll(() => textOf(`${kata}/solution.json`), patiently).toContain('Edited.');
+  messages.length = 0;
+  await appendFile(join(course, kata, 'hidden/order.test.ts'), '// Edited.\n');
+  await expect.poll(() => messages.join(), patiently).toContain('full-reload');
+  socket.close();
+
+  // The second edit meets Astro while it reloads its configuration.
+  for (const lesson of ['lessons/thinking/tiers', 'lessons/thinking/numbers']) {
+    await writeFile(join(course, 'content/include.yaml'), `- ${lesson}\n`);
+    await expect.poll(() => statusOf(`${lesson}/`), patiently).toBe(200);
+  }
+}, 600_000);
