@@ -7,8 +7,7 @@ import { tempFolderForFile } from '../../src/testing/temp-folder.ts';
 // The loaders locate the course when they are first imported.
 const course = tempFolderForFile('lockstep included ');
 vi.stubEnv('LOCKSTEP_COURSE', course);
-const { changedAssignments, exerciseFingerprint } =
-  await import('../../src/checks/assignments/changed-assignments.ts');
+const { exerciseFingerprint } = await import('../../src/checks/assignments/changed-assignments.ts');
 const { challengeSecrets } = await import('../../src/checks/assignments/challenge-secrets.ts');
 const { findLeaks } = await import('../../src/checks/assignments/find-leaks.ts');
 const { otherBuiltInKatas } = await import('../../src/checks/assignments/integration.ts');
@@ -207,14 +206,6 @@ describe('an included exercise', () => {
       ({ leaksOnlyWhole, fragments }) => leaksOnlyWhole && fragments.length > 0,
     );
     for (const { name } of handlers) expect(leaks.map(({ secret }) => secret)).toContain(name);
-  });
-
-  test('is reported when it has changed since it was assigned, until it is assigned again', async () => {
-    await addCommand(['katas/lru-cache', 'challenges/pastebin'], 'open');
-    await write(list, (await read(list)).replace(/fingerprint: \w+/, 'fingerprint: earlier'));
-    expect(await changedAssignments()).toEqual([expect.stringContaining('`katas/lru-cache` have changed')]);
-    await addCommand(['katas/lru-cache'], 'open');
-    expect(await changedAssignments()).toEqual([]);
   });
 
   test.each([

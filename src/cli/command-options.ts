@@ -1,6 +1,7 @@
 /** The parsed options. A command receives only those that it or its group declares. */
 export interface CommandOptions {
   assignment?: string;
+  scoring?: string;
   json?: boolean;
   katas?: string;
   lang?: string;

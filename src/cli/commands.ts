@@ -256,16 +256,20 @@ const courseCommands: CommandTable = {
     run: async () => (await import('./include-commands.ts')).listCommand(),
   },
   add: {
-    description: 'include built-in material by name, without copying it',
+    description: 'include built-in material by name, or assign any exercise, also your own',
     arguments: '<name...>',
     options: [
       option(
         '--assignment <state>',
         'assign the exercises: open withholds their solutions, released shows them',
       ),
+      option(
+        '--scoring <scoring>',
+        'with --assignment: all-or-nothing, or the weights core:edge, such as 1:0',
+      ),
     ],
-    run: async (names, { assignment }) =>
-      (await import('./include-commands.ts')).addCommand(names, assignment),
+    run: async (names, { assignment, scoring }) =>
+      (await import('./include-commands.ts')).addCommand(names, assignment, scoring),
   },
   copy: {
     description: 'copy a built-in lesson, kata or challenge into the course, to edit it',

@@ -1,12 +1,12 @@
-/** The commands with which a course includes built-in material. */
+/** The commands with which a course includes built-in material, and assigns exercises. */
+import { globSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
 import { isNode, isSeq, parseDocument, type Document, type YAMLSeq } from 'yaml';
-import { exerciseFingerprint } from '../checks/assignments/changed-assignments.ts';
+import { changedAssignments } from '../checks/assignments/changed-assignments.ts';
 import { CourseError } from '../domain/course-error.ts';
 import { plural } from '../domain/text.ts';
-import { loadChallenge } from '../loaders/challenges/challenges.ts';
 import { readSourceFile } from '../loaders/files/read-source.ts';
-import { catalogue, currentName, idOf, isExercise, itemPath } from '../loaders/included/built-in.ts';
+import { catalogue, currentName, isExercise, itemPath } from '../loaders/included/built-in.ts';
 import {
   entryProblem,
   includeFile,
@@ -14,10 +14,18 @@ import {
   type IncludeEntry,
 } from '../loaders/included/include-list.ts';
 import { included, includedIds, isFromPackage } from '../loaders/included/included.ts';
-import { kataFolder, loadKata } from '../loaders/katas/katas.ts';
+import { isOwnItem } from '../loaders/included/own-items.ts';
 import { displayPath } from '../loaders/problems.ts';
 import { courseRoot, isCourse, root } from '../loaders/root.ts';
+import { writeScoring } from '../loaders/scoring-file.ts';
 import { UsageError } from '../local/local-error.ts';
+import {
+  assignedEntry,
+  assignInDefinitions,
+  describeAssignment,
+  type AssignmentState,
+} from './assign-exercise.ts';
+import { readScoringOption } from './result-options.ts';
 
 const heading = ' The built-in material that this course includes. To remove something, delete its line.';
 
@@ -26,47 +34,87 @@ export function listCommand(): string {
   return [...catalogue().keys()].join('\n');
 }
 
-/** `course add`: records the names in the list, and returns what has changed. Changes nothing if a name is unknown. */
-export async function addCommand(names: readonly string[], assignment?: string): Promise<string> {
+/** `course add`: includes or assigns the names, and returns what has changed. Changes nothing if a name is unknown. */
+export async function addCommand(
+  typed: readonly string[],
+  assignment?: string,
+  scoring?: string,
+): Promise<string> {
   if (assignment !== undefined && assignment !== 'open' && assignment !== 'released')
     throw new UsageError(`\`--assignment\` must be \`open\` or \`released\`, not \`${assignment}\`.`);
-  const entries = toEntries(names, assignment);
+  if (scoring !== undefined && !assignment)
+    throw new UsageError('`--scoring` needs `--assignment open` or `--assignment released`.');
+  const names = readNames(typed, assignment);
   const before = included();
-  await writeEntries(entries);
-  const lines: string[] = [];
-  for (const { name } of entries) {
-    if (assignment) lines.push(await describeAssignment(name, assignment));
-    else lines.push(before.has(name) ? `\`${name}\` is already included.` : `Added \`${name}\`.`);
-    const [earlier] = isExercise(name) ? (catalogue().get(name) ?? []) : [];
-    if (earlier && !before.has(earlier)) lines.push(`  It continues \`${earlier}\`, which comes along.`);
+  const lines = assignment ? await assign(names, assignment, scoring) : await include(names);
+  const broughtAlong = [...included().keys()].filter((name) => !before.has(name) && !names.includes(name));
+  for (const name of broughtAlong) {
+    const sequel = names.filter(isExercise).find((each) => catalogue().get(each)?.includes(name));
+    if (isOwnItem(name)) lines.push(describeOwn(name));
+    else if (sequel) lines.push(`\`${sequel}\` continues \`${name}\`, which comes along.`);
   }
-  const lessons = plural(includedIds('lessons').length, 'lesson');
-  const katas = plural(includedIds('katas').length, 'kata');
-  const challenges = plural(includedIds('challenges').length, 'challenge');
-  lines.push(`\`${displayPath(includeFile)}\` includes ${lessons}, ${katas} and ${challenges}.`);
+  if (!names.every((name) => isOwnItem(name))) lines.push(describeList());
+  if (assignment === 'open')
+    lines.push('`npm run course -- check` looks for lessons that give an assignment away.');
   return lines.join('\n');
 }
 
-async function describeAssignment(name: string, assignment: 'open' | 'released'): Promise<string> {
-  if (!isFromPackage(name)) {
-    const copy = name.startsWith('katas/')
-      ? (await loadKata(kataFolder(idOf(name)))).kata
-      : (await loadChallenge(idOf(name))).challenge;
-    if (copy.assignment !== assignment)
-      return `\`${name}\` is still ${String(copy.assignment)}, because your copy says so: remove \`assignment\` there.`;
+async function include(names: readonly string[]): Promise<string[]> {
+  const before = included();
+  await writeEntries(names.filter((name) => !isOwnItem(name)).map((name) => ({ name })));
+  return names.map((name) => {
+    if (isOwnItem(name)) return describeOwn(name);
+    return before.has(name) ? `\`${name}\` is already included.` : `Added \`${name}\`.`;
+  });
+}
+
+async function assign(
+  names: readonly string[],
+  assignment: AssignmentState,
+  scoringText?: string,
+): Promise<string[]> {
+  const scoring = scoringText === undefined ? undefined : readScoringOption(scoringText);
+  const before = included();
+  const builtIn = names.filter((name) => !isOwnItem(name));
+  const entries = await Promise.all(
+    builtIn.map((name) => assignedEntry(name, assignment, scoring !== undefined)),
+  );
+  await assignInDefinitions(names, assignment);
+  await writeEntries(entries);
+  if (scoring !== undefined) for (const name of names) await writeScoring(name, scoring);
+  const lines: string[] = [];
+  for (const name of names) {
+    lines.push(...(await describeAssignment(name, assignment)));
+    const recorded = before.get(name)?.fingerprint;
+    if (isFromPackage(name) && recorded !== undefined && recorded !== included().get(name)?.fingerprint)
+      lines.push('  Accepted that its task or tests have changed since you assigned it. Grades may change.');
   }
-  return `\`${name}\` is an assignment, and its solution is ${assignment === 'open' ? 'withheld' : 'released'}.`;
+  const warnings = await changedAssignments();
+  return [...lines, ...warnings.map((warning) => `Warning: ${warning}.`)];
+}
+
+const describeOwn = (name: string): string =>
+  catalogue().has(name)
+    ? `\`${name}\` is your own, and takes the place of the built-in one. To have both, rename yours.`
+    : `\`${name}\` is your own, so it is already in the course.`;
+
+function describeList(): string {
+  const lessons = plural(includedIds('lessons').length, 'lesson');
+  const katas = plural(includedIds('katas').length, 'kata');
+  const challenges = plural(includedIds('challenges').length, 'challenge');
+  return `\`${displayPath(includeFile)}\` includes ${lessons}, ${katas} and ${challenges}.`;
 }
 
 /** `course copy`: includes the items and copies their files into the course, without overwriting any. */
-export async function copyCommand(names: readonly string[]): Promise<string> {
-  const entries = toEntries(names);
-  const group = entries.find(({ name }) => !isExercise(name) && !name.startsWith('lessons/'));
-  if (group)
-    throw new CourseError(`\`${group.name}\` cannot be copied`, 'Name a lesson, a kata or a challenge.');
-  await writeEntries(entries.filter(({ name }) => !included().has(name)));
+export async function copyCommand(typed: readonly string[]): Promise<string> {
+  const names = readNames(typed);
+  const group = names.find((name) => !isExercise(name) && !name.startsWith('lessons/'));
+  if (group) throw new CourseError(`\`${group}\` cannot be copied`, 'Name a lesson, a kata or a challenge.');
+  const own = names.find((name) => isOwnItem(name));
+  if (own) throw new CourseError('Nothing was copied', describeOwn(own));
+  await writeEntries(names.filter((name) => !included().has(name)).map((name) => ({ name })));
   const lines: string[] = [];
-  for (const { name } of entries) {
+  for (const name of names) {
     const copy = itemPath(courseRoot, name);
     const outcome = isFromPackage(name)
       ? 'is now yours to edit, and upgrades no longer change it'
@@ -78,15 +126,17 @@ export async function copyCommand(names: readonly string[]): Promise<string> {
 }
 
 /** Throws a `CourseError` if there is no course to add to, or if a name is unknown. */
-function toEntries(names: readonly string[], assignment?: IncludeEntry['assignment']): IncludeEntry[] {
+function readNames(typed: readonly string[], assignment?: AssignmentState): string[] {
   if (courseRoot === root || !isCourse(courseRoot))
     throw new CourseError(
       'This command needs a course of your own',
       'Create one with `course new <folder>`. Then run this in its folder, or pass `--course <folder>`.',
     );
-  const entries = [...new Set(names.map(normaliseName))].map((name) => ({ name, assignment }));
-  const problems = entries.flatMap((entry) => entryProblem(entry) ?? []);
-  if (problems.length === 0) return entries;
+  const names = [...new Set(typed.map(normaliseName))];
+  const paths = globSync(['katas/*', 'content/challenges/*', 'content/lessons/*/*.mdx'], { cwd: courseRoot });
+  const own = paths.map(normaliseName).filter((name) => isOwnItem(name));
+  const problems = names.flatMap((name) => entryProblem({ name, assignment }, own) ?? []);
+  if (problems.length === 0) return names;
   throw new CourseError(
     problems.join('\n'),
     'Nothing was changed. `npm run course -- list` prints all names.',
@@ -101,6 +151,7 @@ function normaliseName(typed: string): string {
 
 /** Appends the new entries, and updates those that have an `assignment`. The author's comments and order are kept. */
 async function writeEntries(entries: readonly IncludeEntry[]): Promise<void> {
+  if (entries.length === 0) return;
   const text = (await readSourceFile(includeFile)) ?? '';
   const listed = parseIncludeList(text).map(({ name }) => name);
   const document: Document = parseDocument(text);
@@ -108,10 +159,9 @@ async function writeEntries(entries: readonly IncludeEntry[]): Promise<void> {
   const list: YAMLSeq = isSeq(document.contents) ? document.contents : document.createNode([]);
   list.flow = false;
   document.contents = list;
-  for (const { name, assignment } of entries) {
+  for (const { name, assignment, fingerprint } of entries) {
     const index = listed.indexOf(name);
     if (index >= 0 && !assignment) continue;
-    const fingerprint = assignment && (await exerciseFingerprint(itemPath(root, name)));
     const node = document.createNode(assignment ? { name, assignment, fingerprint } : name, { flow: true });
     const former = list.items[index];
     if (isNode(former)) {

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
+import { codeLinesOf, fragmentsOf, normalise, sentencesOf } from '../../loaders/assignments/fragments.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { displayPath } from '../../loaders/problems.ts';
-import { codeLinesOf, fragmentsOf, normalise, sentencesOf, type Secret } from './secrets.ts';
+import type { Secret } from './secrets.ts';
 
 /** What the site must not contain of a challenge: its private scenarios and, for an open assignment, its answers. */
 export function challengeSecrets(loaded: LoadedChallenge): Secret[] {

@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { unsealSuites } from '../../grading/core/sealed-suite.ts';
+import { normalise } from '../../loaders/assignments/fragments.ts';
 import { listEveryFile } from '../../loaders/files/folder.ts';
-import { normalise, type Secret } from './secrets.ts';
+import type { Secret } from './secrets.ts';
 
 /** A file of the built site, and the name of a secret that it contains. */
 export interface Leak {

@@ -32,6 +32,7 @@ import { unusedTerms } from './unused-terms.ts';
 import type { CourseText } from './texts.ts';
 import { included } from '../../loaders/included/included.ts';
 import { changedAssignments } from '../assignments/changed-assignments.ts';
+import { findGiveaways } from '../assignments/giveaways.ts';
 
 /**
  * Finds what would fail the build or put an error into a lesson, without building the course. Passes each
@@ -63,6 +64,7 @@ export async function checkWholeCourse(onResult: (check: CheckResult) => void): 
   const ownKatas = katas.filter(({ kata }) => !isPackagedKata(kata.slug));
   remind('kata versions match their files', await releaseReminders(ownKatas));
   remind('changes to included assignments', await changedAssignments());
+  remind('lessons that give an open assignment away', await findGiveaways(course));
 
   const snippetProblems: string[] = [];
   for (const text of texts) {

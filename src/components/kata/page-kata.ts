@@ -5,11 +5,13 @@ import type { Kata } from '../../domain/kata/kata.ts';
 interface KataLocals {
   kata?: Kata;
   hints?: Map<string, number>;
+  /** Whether each of the hints that are yet to be rendered is withheld. */
+  withheldHints?: boolean[];
 }
 
 /** Makes the kata available to the components in its brief and hints. */
-export function providePageKata(locals: object, kata: Kata): void {
-  Object.assign(locals satisfies KataLocals, { kata, hints: new Map() });
+export function providePageKata(locals: object, kata: Kata, withheldHints: readonly boolean[] = []): void {
+  Object.assign(locals satisfies KataLocals, { kata, hints: new Map(), withheldHints: [...withheldHints] });
 }
 
 /** The current page's kata. Throws a `CourseError` that names `tag` and `file` if it has no stage `stage`. */
@@ -27,6 +29,10 @@ export function pageKata(locals: object, tag: string, stage: string, file?: stri
     `Available: ${ids}.`,
   );
 }
+
+/** Whether the next hint in the file is withheld. Each hint must ask once. */
+export const isNextHintWithheld = (locals: object): boolean =>
+  (locals as KataLocals).withheldHints?.shift() ?? false;
 
 /** True only on the first call for a stage. */
 export function isFirstHint(locals: object, stage: string): boolean {

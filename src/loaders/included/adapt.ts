@@ -54,11 +54,17 @@ export function adaptKata(kata: Kata, dir: string): Kata {
 /** A Markdown link to a page of the site. Its text may contain brackets. */
 const siteLink = /(?<!!)\[((?:[^[\]]|\[[^[\]]*\])*)\]\((\/[^\s#)]*)[^\s)]*\)/g;
 const kataLink = /<KataLink slug="([\w-]+)" *\/>/g;
+/** A paragraph of prose, and the links to katas that follow it. */
+const introducedKatas = /(?<=\n\n)(\p{L}.*(?:\n.+)*)((?:\n\n<KataLink slug="[\w-]+" *\/>)+)/gu;
 
 /** Adapts a Markdown or MDX text from the file or folder at `path`. Its lines keep their numbers. */
 export function adaptText(text: string, path: string): string {
   if (!includedEntryAt(path)) return text;
   return text
+    .replace(introducedKatas, (all, paragraph: string, links: string) => {
+      const lacksKata = [...links.matchAll(kataLink)].some(([, slug = '']) => isLeftOut(`katas/${slug}`));
+      return lacksKata ? withoutInvitation(paragraph) + links : all;
+    })
     .replace(siteLink, (link, label: string, page: string) =>
       isPageLeftOut(page) ? unlink(label, page) : link,
     )
@@ -67,6 +73,16 @@ export function adaptText(text: string, path: string): string {
         ? `_The kata “${builtInKata(slug).title}” is not part of this course._`
         : tag,
     );
+}
+
+/** Cuts a paragraph off at its first sentence about a kata. A single sentence before that only leads up to it. */
+function withoutInvitation(paragraph: string): string {
+  const sentences = paragraph.split(/(?<=[.?!])(?=\s+\p{Lu})/u);
+  const first = sentences.findIndex((sentence) => /\bkata\b/.test(sentence));
+  if (first < 0) return paragraph;
+  const kept = first > 1 ? sentences.slice(0, first).join('') : '';
+  const lineBreaks = paragraph.slice(kept.length).replaceAll(/[^\n]/g, '');
+  return kept + lineBreaks;
 }
 
 /** The text that replaces a link. An exercise's title would otherwise run into its sentence. */

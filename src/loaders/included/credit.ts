@@ -1,4 +1,8 @@
 import { included, isFromPackage } from './included.ts';
+import { isOwnItem } from './own-items.ts';
+
+/** Whether the course's item of this name is the built-in one, or a copy of it. */
+export const isFromLockstep = (name: string): boolean => included().has(name) && !isOwnItem(name);
 
 const source =
   'Lockstep, ©\u00A0The Lockstep authors, under [CC BY 4.0](https://creativecommons.org/licenses/by/4.0/)';
@@ -8,8 +12,9 @@ const source =
  * whole site. Undefined if none is due.
  */
 export function creditFor(name?: string): string | undefined {
-  if (name === undefined) return included().size > 0 ? `Includes material from ${source}.` : undefined;
-  if (!included().has(name)) return undefined;
+  if (name === undefined)
+    return [...included().keys()].some(isFromLockstep) ? `Includes material from ${source}.` : undefined;
+  if (!isFromLockstep(name)) return undefined;
   if (!isFromPackage(name)) return `Adapted from ${source}.`;
   return `From ${source}, without its links to material outside this course.`;
 }

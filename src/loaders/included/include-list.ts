@@ -42,9 +42,13 @@ const listError = (problems: readonly string[]): Error =>
     'An entry is `- <name>` or `- { name: <name>, assignment: open }`. `npm run course -- list` prints the names.',
   );
 
-/** Why an entry cannot be included, if there is a reason. */
-export function entryProblem({ name, assignment }: IncludeEntry): string | undefined {
-  if (!catalogue().has(name)) return `\`${name}\` is not built in: did you mean \`${nearestName(name)}\`?`;
+/** Why an entry cannot be included, if there is a reason. A command also accepts the names in `own`. */
+export function entryProblem(
+  { name, assignment }: IncludeEntry,
+  own: readonly string[] = [],
+): string | undefined {
+  if (!catalogue().has(name) && !own.includes(name))
+    return `\`${name}\` is not built in: did you mean \`${nearestName(name, own)}\`?`;
   if (assignment && !isExercise(name))
     return `\`${name}\` cannot be an assignment: only a kata or a challenge can.`;
   return undefined;
@@ -62,8 +66,8 @@ function conflictOf(
 }
 
 /** Prefers the names that end in the same word, such as `parts/caching` for `lessons/caching`. */
-function nearestName(name: string): string {
-  const names = [...catalogue().keys()];
+function nearestName(name: string, own: readonly string[]): string {
+  const names = [...own, ...catalogue().keys()];
   const ending = `/${name.split('/').at(-1) ?? ''}`;
   const alike = names.filter((each) => each.endsWith(ending));
   const [nearest = ''] = closestMatches(name, alike.length > 0 ? alike : names, 1);

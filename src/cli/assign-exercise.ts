@@ -1,0 +1,86 @@
+/** The part of `course add` that makes an exercise an assignment, whether it is included, copied or the course's own. */
+import { writeFile } from 'node:fs/promises';
+import { isMap, isScalar, parseDocument } from 'yaml';
+import { exerciseFingerprint } from '../checks/assignments/changed-assignments.ts';
+import { CourseError } from '../domain/course-error.ts';
+import { describeScoring } from '../domain/scoring/scoring.ts';
+import { plural } from '../domain/text.ts';
+import { withheldChallengeHints, withheldKataHints } from '../loaders/assignments/withheld-hints.ts';
+import { loadChallenge } from '../loaders/challenges/challenges.ts';
+import { readSourceFile } from '../loaders/files/read-source.ts';
+import { idOf, itemPath } from '../loaders/included/built-in.ts';
+import type { IncludeEntry } from '../loaders/included/include-list.ts';
+import { included } from '../loaders/included/included.ts';
+import { definitionPath, isOwnItem } from '../loaders/included/own-items.ts';
+import { kataFolder, loadKata } from '../loaders/katas/katas.ts';
+import { displayPath } from '../loaders/problems.ts';
+import { root } from '../loaders/root.ts';
+import { readScoring } from '../loaders/scoring-file.ts';
+
+export type AssignmentState = NonNullable<IncludeEntry['assignment']>;
+
+/**
+ * The list's entry for a built-in exercise that is being assigned. It keeps its recorded fingerprint unless the command
+ * asks for nothing new, which is how a teacher accepts changed tests.
+ */
+export async function assignedEntry(
+  name: string,
+  assignment: AssignmentState,
+  setsScoring: boolean,
+): Promise<IncludeEntry> {
+  const former = included().get(name);
+  const acceptsChanges = former?.assignment === assignment && !setsScoring;
+  const kept = acceptsChanges ? undefined : former?.fingerprint;
+  return { name, assignment, fingerprint: kept ?? (await exerciseFingerprint(itemPath(root, name))) };
+}
+
+/** Sets `assignment` in the course's own exercises, and in the copies that have the field, where it overrides the list. */
+export async function assignInDefinitions(
+  names: readonly string[],
+  assignment: AssignmentState,
+): Promise<void> {
+  const edited = new Map<string, string>();
+  for (const name of names) {
+    const path = definitionPath(name);
+    const text = await readSourceFile(path);
+    if (text !== undefined && (isOwnItem(name) || parseDocument(text).has('assignment')))
+      edited.set(path, withAssignment(text, assignment, path));
+  }
+  for (const [path, text] of edited) await writeFile(path, text);
+}
+
+/** Changes only that field of a text in YAML or JSON, which is YAML too. A new field goes before `version`. */
+function withAssignment(text: string, assignment: AssignmentState, path: string): string {
+  const { contents, errors } = parseDocument(text);
+  const fields = isMap(contents) && errors.length === 0 ? contents : undefined;
+  const find = (name: string) => fields?.items.find(({ key }) => isScalar(key) && key.value === name);
+  const field = fields?.flow ? `"assignment": "${assignment}"` : `assignment: ${assignment}`;
+  const existing = find('assignment');
+  if (existing?.value)
+    return text.slice(0, existing.key.range[0]) + field + text.slice(existing.value.range[1]);
+  const start = find('version')?.key.range[0];
+  if (start === undefined)
+    throw new CourseError(
+      `\`${displayPath(path)}\` is not valid`,
+      'Nothing was changed. `npm run course -- check` says why.',
+    );
+  const before = text.slice(0, start);
+  const [space = ' '] = /(?:^|\n)[ \t]*$/.exec(before) ?? [];
+  const separator = fields?.flow ? `,${space}` : `\n${space.replace('\n', '')}`;
+  return before + field + separator + text.slice(start);
+}
+
+/** Says what an assignment withholds, and how it is scored. */
+export async function describeAssignment(name: string, assignment: AssignmentState): Promise<string[]> {
+  const kind = name.startsWith('katas/') ? 'kata' : 'challenge';
+  const hints =
+    kind === 'kata'
+      ? (await withheldKataHints(await loadKata(kataFolder(idOf(name))), 'typescript')).byPosition
+      : withheldChallengeHints(await loadChallenge(idOf(name)));
+  const withheld = hints.filter(Boolean).length;
+  return [
+    `\`${name}\` is an assignment, and its solution is ${assignment === 'open' ? 'withheld' : 'released'}.`,
+    ...(withheld > 0 ? [`  It also withholds ${String(withheld)} of ${plural(hints.length, 'hint')}.`] : []),
+    `  ${describeScoring(await readScoring(name), kind)}`,
+  ];
+}
