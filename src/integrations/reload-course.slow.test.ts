@@ -28,7 +28,7 @@ async function startServer(): Promise<string> {
 }
 
 test('the dev server follows edits of a kata and of the list of included material', async () => {
-  await newCourse(course);
+  await newCourse(course, () => Promise.resolve('vendor/lockstep.tgz'));
   const host = await startServer();
   const statusOf = async (path: string): Promise<number> => (await fetch(`http://${host}/${path}`)).status;
   const textOf = async (path: string): Promise<string> => (await fetch(`http://${host}/${path}`)).text();
