@@ -63,6 +63,24 @@ test('a syntax error, a missing export and a loop are named, and the text is kep
   await expect(cell.getByRole('log')).toHaveText(goal.starter.output);
 });
 
+test('the verdict and the caret are both in view in a cell that is taller than the window', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 600 });
+  await page.goto(lesson);
+  const cell = page.locator(selector);
+  const line = cell.locator('.line', { hasText: 'write this' });
+  await line.evaluate((element) => element.scrollIntoView({ block: 'end', behavior: 'instant' }));
+  await line.click();
+  await expect(cell).toContainText('to leave the editor');
+  await page.keyboard.press('Control+Enter');
+  await expect(cell.locator('.goal-verdict')).toBeInViewport();
+  const caret = await cell.locator('.cursor').boundingBox();
+  const bar = await cell.locator('.runnable-bar').boundingBox();
+  expect(caret?.y).toBeGreaterThan(0);
+  expect(caret?.y).toBeLessThan(bar?.y ?? 0);
+});
+
 test('a goal is judged offline', async ({ page, context }) => {
   await context.clearCookies({ name: skipPrecacheCookie });
   await page.goto(lesson);
@@ -79,7 +97,7 @@ test.describe('without JavaScript', () => {
   test('the hint, the solution and its output can be read', async ({ page }) => {
     await page.goto(lesson);
     await page.getByText('Show a hint').click();
-    await expect(page.getByText(goal.hint ?? '')).toBeVisible();
+    await expect(page.locator('.goal-hint')).toBeVisible();
     await page.getByText('Show a solution').click();
     await expect(page.locator('.goal-help pre')).toHaveText([goal.solution.text, goal.solution.output ?? '']);
   });

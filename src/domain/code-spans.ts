@@ -1,4 +1,5 @@
 /** Code in a message is marked as in Markdown: by a run of backticks that is longer than any inside the code. */
+import { escapeHtml } from './text.ts';
 
 const span = /(?<!`)(`+)(?!`)([^\n]+?)(?<!`)\1(?!`)/g;
 
@@ -20,4 +21,10 @@ export function splitCodeSpans(message: string): string[] {
     end = match.index + whole.length;
   }
   return [...parts, message.slice(end)];
+}
+
+/** A message as HTML, with its code in `<code>` elements. */
+export function codeSpansHtml(message: string): string {
+  const parts = splitCodeSpans(message).map(escapeHtml);
+  return parts.map((part, index) => (index % 2 === 0 ? part : `<code>${part}</code>`)).join('');
 }

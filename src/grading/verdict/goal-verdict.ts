@@ -1,6 +1,5 @@
-import { splitCodeSpans } from '../../domain/code-spans.ts';
+import { codeSpansHtml } from '../../domain/code-spans.ts';
 import type { Failure } from '../../domain/report.ts';
-import { escapeHtml } from '../../domain/text.ts';
 import type { GoalRun } from '../core/goal.ts';
 
 /** The verdict on a goal in SQL or TypeScript. */
@@ -10,11 +9,8 @@ export function goalVerdictHtml(isMet: boolean, reasonHtml: string): string {
 }
 
 /** The verdict on a goal in TypeScript. */
-export function goalRunHtml(run: GoalRun): string {
-  const pieces = splitCodeSpans(missedGoalText(run)).map(escapeHtml);
-  const reason = pieces.map((piece, index) => (index % 2 === 0 ? piece : `<code>${piece}</code>`));
-  return goalVerdictHtml(run.isMet, reason.join(''));
-}
+export const goalRunHtml = (run: GoalRun): string =>
+  goalVerdictHtml(run.isMet, codeSpansHtml(missedGoalText(run)));
 
 /** A failure of a cell's code, with its line if the code threw it. */
 function cellFailureText({ message, location }: Failure): string {

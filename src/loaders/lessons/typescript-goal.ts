@@ -71,7 +71,8 @@ function readGoal({ children = [], line }: MdxNode, file: string): TypeScriptGoa
   });
   return {
     ...goalIdentity(cell, file),
-    title,
+    // An opening fence cannot contain backticks, so a task marks code with braces.
+    title: title.replaceAll(/\{([^{}]+)\}/g, '`$1`'),
     line,
     suite: compileCheck(check, names, file),
     hint: blocksOf('text hint')[0]?.value,

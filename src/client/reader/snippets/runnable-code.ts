@@ -7,6 +7,7 @@ import { SnippetOutput } from './snippet-output.ts';
 import { queryRequired } from '../query-required.ts';
 import { openSavedCell, showEarlierEdits, type SavedCell } from './saved-cell.ts';
 import { SnippetEditing } from './snippet-editing.ts';
+import { revealCaret } from './reveal-caret.ts';
 import { loadRunner } from './lazy-tools.ts';
 
 /** A runnable snippet, which becomes an editor on a click or key press. The markup is in `RunnableFrame.astro`. */
@@ -30,6 +31,7 @@ class RunnableCode extends HTMLElement {
     });
     this.querySelector('[data-do=reset-data]')?.addEventListener('click', () => this.#resetData());
     this.addEventListener('keydown', (event) => this.#onRunKeys(event), { capture: true });
+    this.addEventListener('keyup', () => requestAnimationFrame(() => revealCaret(this)));
     onErased(() => this.#reset());
     addEventListener('beforeunload', (event) => editing.hasUnsavedText && event.preventDefault());
     for (const kind of ['storage', 'pageshow', 'focus'])
@@ -105,17 +107,22 @@ class RunnableCode extends HTMLElement {
   }
 
   async #runProgram(signal: AbortSignal): Promise<void> {
+    // The output keeps its height while it is empty, so that the buttons and the page do not jump.
+    const panel = queryRequired(this, '.runnable-output');
+    panel.style.minHeight = `${panel.offsetHeight}px`;
     this.#output?.begin();
     this.#showVerdict('');
     this.dataset.hasRun = '';
     const text = this.#editing?.text ?? '';
     const { failure, goal } = await this.#execute(text, signal);
+    panel.style.minHeight = '';
     if (signal !== this.#running?.signal) return; // Another run has started, or the code was reset.
     this.#output?.end(failure && { level: 'error', text: formatFailure(failure) });
     if (goal?.isMet) this.#saved?.markGoalMet();
     this.#showGoal();
     this.#showVerdict(goal?.html ?? '');
     if (this.#editing?.text === text) this.#editing.editor?.markErrors(errorMarks(failure, text));
+    revealCaret(this);
     const lines = plural(this.#output?.count ?? 0, 'line');
     this.#setState(
       signal.aborted ? `Stopped after ${lines}` : failure ? 'The program failed' : `It printed ${lines}`,

@@ -74,7 +74,8 @@ export function nounOf({ call, noun }: Subject, parts: readonly string[] = []): 
   const closed = noun?.replace(/^[^,`]+(?:,\d[^,]*)*, (?!and )[^,`]*(?:,\d[^,]*)*$/, '$&,');
   const whole = call === undefined ? closed : `the result of ${code(call)}`;
   const part = parts.toReversed().join(' of ');
-  return part && whole ? `${part} in ${whole}` : part || (whole ?? 'the result');
+  if (part && whole) return `${part} in ${whole.replace(/^The /, 'the ')}`;
+  return part || (whole ?? 'the result');
 }
 
 /** Completes a sentence about a subject. Only common words get a capital, because the first word may be a name. */
