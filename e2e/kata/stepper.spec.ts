@@ -63,6 +63,11 @@ test('an endless loop names its line and its cycle, and the stepper leads to the
   await page.keyboard.insertText('first.next = null;');
   await press(page, 'Step through');
   await expect(stepper).toContainText(/You have edited your code.*This test passes now/);
+  await expect(stepper.locator('li[aria-current]')).toContainText('rotate()');
+  await press(stepper, 'Close');
+  await press(page, 'Run');
+  await press(page, 'Show its steps');
+  await expect(stepper.getByRole('list', { name: 'Calls' })).toContainText('count() → 2');
 });
 
 test('a replay’s event leads into its handler and back', async ({ page }) => {
@@ -93,6 +98,8 @@ test('a replay’s event leads into its handler and back', async ({ page }) => {
   await press(stepper, 'Previous call');
   await press(stepper, 'Step out');
   await expect(stepper.getByRole('list', { name: 'Changes' })).toContainText('this.term: 0 → 2');
+  await expect(stepper.getByRole('list', { name: 'Changes' })).toContainText('called env.storage.sync()');
+  await expect(stepper.getByRole('list', { name: 'Environment' })).toContainText("timers due: {'election'");
   await press(stepper, 'Back to the replay');
   await expect(replay.getByRole('button', { name: 'Step into the handler' })).toBeFocused();
   await expect(replay.locator('.figure-said')).toHaveText(event);

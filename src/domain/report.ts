@@ -57,6 +57,12 @@ const failureSchema = z.object({
   isCrash: z.literal(true).optional(),
   /** What the error means, and its usual cause. Set if something grew without end, such as an array or the stack. */
   advice: z.string().optional(),
+  /** Set if that was data, as opposed to the call stack. */
+  isDataOverflow: z.literal(true).optional(),
+  /** Set if the test had not finished shrinking its failing case. */
+  isShrinking: z.literal(true).optional(),
+  /** The call whose result is wrong, as the story writes it. */
+  failedCall: z.string().optional(),
   location: locationSchema.optional(),
   /** A Python exception and those that led to it, oldest first. */
   traceback: z.array(raisedExceptionSchema).optional(),

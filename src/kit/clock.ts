@@ -1,3 +1,6 @@
+import { withShownCalls } from './show.ts';
+import { stepHooks } from './step-hooks.ts';
+
 /** A clock that moves only when the test advances it. */
 export interface VirtualClock {
   /** The current time in ms. It does not use `this`, so you can pass it as `now: clock.now`. */
@@ -6,8 +9,8 @@ export interface VirtualClock {
   advance: (ms: number) => void;
 }
 
-/** Creates a clock that stays at `start` ms until it is advanced. */
-export const virtualClock = (start = 0): VirtualClock => {
+/** A clock that the stepper does not show. */
+export const internalClock = (start = 0): VirtualClock => {
   let time = start;
   return {
     now: () => time,
@@ -16,6 +19,13 @@ export const virtualClock = (start = 0): VirtualClock => {
       time += ms;
     },
   };
+};
+
+/** Creates a clock that stays at `start` ms until it is advanced. */
+export const virtualClock = (start = 0): VirtualClock => {
+  const clock = internalClock(start);
+  const name = stepHooks.environment?.addState('clock', clock.now);
+  return name === undefined ? clock : withShownCalls(name, clock, ['advance']);
 };
 
 /** Captured at load time, before a test can install fake timers. */

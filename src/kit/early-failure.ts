@@ -5,6 +5,7 @@ export interface EarlyFailure {
   why: string;
   trace?: object;
   /** As in a report's `Failure`. */
+  readonly isShrinking?: true;
   readonly rerunSeed?: number;
   readonly shareOfRuns?: number;
 }

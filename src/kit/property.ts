@@ -103,6 +103,7 @@ export const property =
             error: last.error,
             story: [interimHeader(seed), ...log.lines()],
             why: options.why,
+            isShrinking: true,
           });
           throw last.error;
         }

@@ -20,3 +20,26 @@ export const showCall = (name: string, args: readonly unknown[]): ShownCall =>
 export const showState = (name: string, read: () => unknown): void => {
   stepHooks.environment?.addState(name, read);
 };
+
+/** Returns `double` or, while steps are recorded, a copy that shows the calls of these synchronous methods. */
+export const withShownCalls = <T extends object>(
+  name: string,
+  double: T,
+  methods: readonly (keyof T & string)[],
+): T => {
+  if (!stepHooks.environment) return double;
+  const wrap =
+    (method: keyof T & string) =>
+    (...args: unknown[]): unknown => {
+      const shown = showCall(`${name}.${method}`, args);
+      try {
+        const result = (double[method] as (...values: unknown[]) => unknown)(...args);
+        if (result !== undefined) shown.returned(result);
+        return result;
+      } catch (error) {
+        shown.threw(error);
+        throw error;
+      }
+    };
+  return { ...double, ...Object.fromEntries(methods.map((method) => [method, wrap(method)])) };
+};

@@ -1,7 +1,5 @@
 /** What the recorder of a test's steps learns from the kit and the console. */
 export interface StepListener {
-  /** A story is about to make this call, such as `cache.get('a')`. */
-  onStoryCall(text: string): void;
   /** The test begins a measurement, which recording would distort. */
   onMeasurement(what: 'speed' | 'memory'): void;
   /** Whether a line that is printed now belongs to a recorded step. */
@@ -14,6 +12,11 @@ export interface EnvironmentListener {
   addCall(name: string, args: readonly unknown[]): Record<'returned' | 'threw', (outcome: unknown) => void>;
   /** Returns the name that is shown, which has a number if it was taken. */
   addState(name: string, read: () => unknown): string;
+  /** A story is about to make a call, such as `cache.get('a')`. The line gains its outcome later. */
+  beginStoryCall(line: { readonly text: string }): void;
+  endStoryCall(): void;
+  /** The running node has crashed, directly after its latest call. */
+  addCrash(): void;
 }
 
 /** The disk behind each node's `env.storage`. Filled only while a test's steps are recorded. */

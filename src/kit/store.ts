@@ -1,5 +1,6 @@
 import { print } from './print.ts';
 import { random, type Random } from './random.ts';
+import { showCall, showState } from './show.ts';
 import { drawLatency, type Latency } from './sim/engine/network.ts';
 import { copyPlain, samePlain, type PlainData } from './sim/plain.ts';
 import type { VirtualTime } from './virtual-time.ts';
@@ -89,6 +90,12 @@ class Entries {
     return true;
   }
 
+  /** Unlike `get` and `all`, it deletes no expired entry. */
+  live(): Map<string, PlainData> {
+    const live = [...this.#entries].filter(([, { expiresAt }]) => this.#now() < expiresAt);
+    return new Map(live.map(([key, { value }]) => [key, value]));
+  }
+
   all(): Record<string, PlainData> {
     const live = [...this.#entries.keys()].map((key) => [key, this.get(key)] as const);
     return Object.fromEntries(live.filter((entry): entry is [string, PlainData] => entry[1] !== undefined));
@@ -145,27 +152,38 @@ export const sharedStore = (time: VirtualTime, options: StoreOptions = {}): Shar
   const now = options.now ?? time.now;
   const entries = new Entries(now);
   let calls = 0;
+  showState('store', () => entries.live());
   const client = (name: string): Store => {
     const link = new ClientLink(time, name, options);
-    const call = async <T>(text: string, run: () => T): Promise<T> => {
+    const call = async <T>(method: string, args: unknown[], run: () => T, ttlMs = Infinity): Promise<T> => {
       calls++;
+      const text = `${method}(${args.map(print).join(', ')})`;
+      const shown = showCall(`store.${method}`, ttlMs === Infinity ? args : [...args, ttlMs]);
       const log = (what: string) => options.tell?.(`${time.now()} ms: ${name}: ${text}${what}`);
       const hasArrived = await link.transmit(false);
       const response = hasArrived ? run() : undefined;
       log(hasArrived ? ` → ${print(response)}` : ' is lost');
       const hasResponse = await link.transmit(true);
-      if (hasArrived && hasResponse) return response as T;
+      if (hasArrived && hasResponse) {
+        shown.returned(response);
+        return response as T;
+      }
       if (hasArrived) log(' is applied, but the response is lost');
-      throw new Error('the store did not respond');
+      const error = new Error('the store did not respond');
+      shown.threw(error);
+      throw error;
     };
     return {
-      get: (key) => call(`get(${print(key)})`, () => ({ value: copyOf(entries.get(key)), now: now() })),
+      get: (key) => call('get', [key], () => ({ value: copyOf(entries.get(key)), now: now() })),
       compareAndSet: async (key, expected, value, ttlMs = Infinity) => {
         requireTtl(ttlMs);
         const before = copyOf(expected);
         const after = copyPlain(value, 'a store');
-        return call(`compareAndSet(${[key, before, after].map(print).join(', ')})`, () =>
-          entries.compareAndSet(key, before, after, ttlMs),
+        return call(
+          'compareAndSet',
+          [key, before, after],
+          () => entries.compareAndSet(key, before, after, ttlMs),
+          ttlMs,
         );
       },
     };

@@ -1,4 +1,5 @@
 import { FileContent, type FileImage } from './file-content.ts';
+import { withShownCalls } from './show.ts';
 import { tears, type StaleTear, type Tear } from './tears.ts';
 
 /** An append-only file, such as a log needs. */
@@ -90,7 +91,10 @@ class Disk {
     return step ? `${step.name}: ${step.text}` : 'nothing yet';
   };
 
-  readonly file = (name: string): VirtualFile => {
+  readonly file = (name: string): VirtualFile =>
+    withShownCalls(`file('${name}')`, this.#file(name), ['append', 'sync', 'truncate']);
+
+  readonly #file = (name: string): VirtualFile => {
     this.#open(name);
     const record = (text: string, run: DiskStep['run']) => this.#apply({ name, text, run });
     const append = (copy: Uint8Array) =>

@@ -1,4 +1,5 @@
 import { settle } from './promises.ts';
+import { showState } from './show.ts';
 import { EventQueue, type Scheduled } from './sim/engine/event-queue.ts';
 import { inLanguage } from './wording.ts';
 
@@ -44,6 +45,7 @@ export const virtualTime = (start = 0): VirtualTime => {
   const waiting = new EventQueue<Sleeper>();
   let time = start;
   let order = 0;
+  showState('clock', () => time);
   /** Advances to the next wait that is due by `until`. Returns whether there was one. */
   const step = async (until: number): Promise<boolean> => {
     await settle();

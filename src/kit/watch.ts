@@ -28,7 +28,7 @@ export const logCall = <T>(
   run: () => T,
 ): T => {
   const line = log.add(text);
-  stepHooks.listener?.onStoryCall(text);
+  stepHooks.environment?.beginStoryCall(line);
   try {
     const result = log.nested(run);
     if (result instanceof Promise) logPromise(line, result, showResult);
@@ -37,6 +37,8 @@ export const logCall = <T>(
   } catch (error) {
     line.text += ` ${inLanguage('threw', 'raised')} ${print(error)}`;
     throw error;
+  } finally {
+    stepHooks.environment?.endStoryCall();
   }
 };
 

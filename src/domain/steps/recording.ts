@@ -1,5 +1,7 @@
 /** The recording of one test's or handler's run through the learner's code. It is plain JSON, and is never stored. */
 
+import type { Failure } from '../report.ts';
+
 /** A primitive as the learner's language prints it, or a reference to an object. */
 export type Value = string | { ref: number };
 
@@ -16,11 +18,18 @@ export interface ObjectState {
   omitted?: number;
 }
 
+/** Whether an entry is an item of an array or set, as opposed to a field of a subclass. */
+export const isItem = ({ kind }: Pick<ObjectState, 'kind'>, key: Value): boolean =>
+  key === '' || (kind === 'array' && Number.isInteger(Number(key)));
+
 /** Where a variable is declared. `offset` tells it from others of the same name. */
 export interface Declaration {
   scope: 'local' | 'outer' | 'module';
   offset: number;
-  line: number;
+  /** Only in a language whose blocks have variables of their own. */
+  line?: number;
+  /** The ID of the frame that holds it. Absent if that is unknown, or if a loop creates it anew in each iteration. */
+  owner?: number;
 }
 
 /** A running function of the learner's. */
@@ -32,15 +41,15 @@ export interface Frame {
   line: number;
   /** `this` or `self`, then the parameters and the other variables in scope. */
   variables: Entry[];
-  /** In TypeScript: one for each variable. */
+  /** One for each variable. */
   declarations?: Declaration[];
   /** Set if it is not running. It started the next frame at `line`, and that frame has waited since. */
   isAsyncCaller?: boolean;
 }
 
-/** The state before a line runs, or as a function returns or throws. */
+/** The state before a line runs, as a function returns or throws, or on either side of an `await` or `yield`. */
 export interface Step {
-  kind: 'line' | 'return' | 'throw';
+  kind: 'line' | 'return' | 'throw' | 'pause' | 'resume';
   /** An index into the recording's `calls`. */
   call: number;
   /** Outermost first. */
@@ -57,6 +66,10 @@ export interface Step {
   result?: Value;
   /** The lines printed since the previous step. */
   printed?: string[];
+  /** The calls to the test's objects since the call's previous step, each with its eventual outcome. */
+  outgoing?: string[];
+  /** The state around the code, such as the clock, a store or a node's timers. */
+  environment?: Entry[];
 }
 
 /** A call that the test or the simulator made into the learner's code. The steps of asynchronous calls may interleave. */
@@ -71,6 +84,10 @@ export interface Call {
   /** In a cluster: the node, and the simulated time in ms. */
   node?: string;
   at?: number;
+  /** The last outgoing call that took effect, if the node crashed in the middle of this call. */
+  crashedAfter?: string;
+  /** What the test did between the start of this call and the next, such as `clock.advance(100)`. */
+  testActions?: string[];
 }
 
 /** A call that a handler made to a store or an external service. */
@@ -101,9 +118,18 @@ export interface Recording {
   openAt: number;
   /** Set if the call of the last step did not return and was stopped. */
   isStopped?: boolean;
-  /** Says what was left out, if the run was too long to record, and whether it failed with other values. */
+  /** Says what was left out, if the run was too long to record. */
   cut?: string;
+  /** How the test ended in the recorded run. Absent if that run was stopped. */
+  verdict?: Failure | 'passed';
+  /** The number of cases or simulations that called the code. Only one is recorded. */
+  caseCount?: number;
+  /** Set if it opens at the requested bookmark. */
+  isAtBookmark?: boolean;
 }
+
+/** Where the learner has left the stepper. */
+export type Bookmark = Pick<Call, 'text' | 'number' | 'node'>;
 
 /** Says why a test cannot be stepped through. */
 export interface NoRecording {

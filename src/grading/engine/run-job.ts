@@ -17,6 +17,7 @@ import { NoReplyError } from '../programs/connection.ts';
 import type { ProgramUnderTest } from '../programs/program-under-test.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
 import { HandlerRecorder } from '../steps/handler-recorder.ts';
+import { rememberingBodies } from '../steps/javascript/http.ts';
 import { createTracer } from '../steps/javascript/tracer.ts';
 import { tracerPackage } from '../steps/job.ts';
 import { Recorder } from '../steps/recorder.ts';
@@ -49,6 +50,7 @@ export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
   let python: PythonSession | undefined;
   const recorder = job.steps && new Recorder(job.steps, (event) => sandbox.emit(event));
   stepHooks.listener = recorder;
+  stepHooks.environment = recorder?.environment;
   const host: EngineHost = {
     ...sandbox,
     emit(event) {
@@ -157,7 +159,7 @@ function prepareStage(
     modules: job.modules,
     forSuite: { ...forSuite, ...standIns, ...confined },
     forCode: { ...forCode, ...standIns, ...(recorder && { [tracerPackage]: createTracer(recorder) }) },
-    compile: host.compile,
+    compile: recorder ? rememberingBodies(host.compile) : host.compile,
     onMissingExport: (error: Error): void => {
       stage.missingExport ??= error;
     },

@@ -60,6 +60,14 @@ def numbers():
 async def wait(name):
     await asyncio.sleep(0)
     return name
+def logged(function):
+    def wrapper(*arguments): return function(*arguments)
+    return wrapper
+class Refusal(Exception):
+    def __init__(self, status): self.status = status
+@logged
+def decorated(status):
+    error = Refusal(status)
 def fail(): raise KeyError("a")
 def recover():
     try: fail()
@@ -80,7 +88,7 @@ const files = {
   'test_subject.py': 'from subject import recover\ndef test_recovers(): assert recover() == "other"\n',
 };
 const hidden = suiteOf('subject', {
-  all: `py.look(); py.values(() => 1, { a: 1 }, new WeakMap()); py.fresh(); py.search(); py.numbers();
+  all: `py.look(); py.values(() => 1, { a: 1 }, new WeakMap()); py.fresh(); py.search(); py.numbers(); py.decorated(404);
     await Promise.all([py.wait('a'), py.wait('b')]);
     expect(py.recurse).toThrow(); py.fail();`,
   growing: 'py.collect()',
@@ -159,13 +167,17 @@ it.each(['numbers(', "wait('a')", "wait('b')"])(
     const { steps } = await callOf(start);
     const frames = steps.flatMap(({ stack }) => stack.map(({ id }) => id));
     expect(new Set(frames).size).toBe(1);
-    expect(steps.map(({ kind }) => kind).join()).toMatch(/^(line,){2,3}return$/);
+    expect(steps.map(({ kind }) => kind).join()).toMatch(/^(line,(pause,resume,)?){2,3}return$/);
   },
 );
 
 it('attaches a printed line to the next step', async () => {
   const { steps } = await callOf('numbers(');
-  expect(steps.map(({ printed }) => printed)).toEqual([undefined, undefined, ['between'], undefined]);
+  expect(steps.filter(({ kind }) => kind === 'line').map(({ printed }) => printed)).toEqual([
+    undefined,
+    undefined,
+    ['between'],
+  ]);
 });
 
 it('survives an endless recursion, and opens at the exception that failed the test', async () => {
@@ -203,4 +215,9 @@ it('records a long list’s last item, and one whose index is in a variable', as
     ['150', '300'],
     ['299', '598'],
   ]);
+});
+
+it('names a decorated function, and shows the fields of an exception', async () => {
+  const { steps } = await callOf('decorated(404)');
+  expect(variablesAfter(steps.slice(0, -1))['error']).toBe('Refusal{status: 404, args: (404,)}');
 });

@@ -6,13 +6,18 @@ import { snapshotLimits, type Snapshot, type StepRecorder, type TracedCall } fro
 type PythonCall = Omit<TracedCall, 'record' | 'fulfil'> & { record(snapshot: string): void };
 
 interface PythonSide {
-  start(beginCall: (name: string) => PythonCall | undefined, limits: string): void;
+  start(
+    beginCall: (name: string) => PythonCall | undefined,
+    addOutgoing: (text: string) => void,
+    limits: string,
+  ): void;
 }
 
 const forPython = (call: TracedCall): PythonCall => ({
   isRecorded: call.isRecorded,
   needsSteps: call.needsSteps,
   describe: (text) => call.describe(text),
+  setRunning: (isRunning) => call.setRunning?.(isRunning),
   step: (...position) => call.step(...position),
   record: (snapshot) => call.record(JSON.parse(snapshot) as Snapshot),
   end: (kind, outcome) => call.end(kind, outcome),
@@ -25,5 +30,5 @@ export function traceSteps(pyodide: PyodideInterface, recorder: StepRecorder, is
     return call && forPython(call);
   };
   const tracer = pyodide.pyimport('lockstep_bridge.steps.tracer') as PythonSide;
-  tracer.start(beginCall, JSON.stringify(snapshotLimits));
+  tracer.start(beginCall, (text) => recorder.addOutgoing?.(text), JSON.stringify(snapshotLimits));
 }

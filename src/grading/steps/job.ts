@@ -5,6 +5,10 @@ import type { Recording } from '../../domain/steps/recording.ts';
 export const tracerPackage = 'lockstep/tracer';
 export const tracerName = '__tracer';
 
+/** V8 quotes the instrumented code in some messages. */
+export const withoutInstrumentation = (message: string): string =>
+  message.replaceAll(/__frame\.\w+\(\.\.\.\)/g, '(intermediate value)');
+
 /** One run of a node's handler. `nth` counts the earlier runs of that kind on the node in the same millisecond. */
 export interface Handler {
   node: string;
@@ -45,7 +49,7 @@ export interface StepsJob {
 export const refusals = {
   speed: 'This test measures speed, which recording its steps would distort.',
   memory: 'This test measures memory, which recording its steps would distort.',
-  noCalls: 'This test failed without running any of your functions.',
+  noCalls: 'This test ended without running any of your functions.',
   stuck:
     'This test ran for too long, and was stopped. If you have changed your code, it may have an endless loop now. Run the tests again.',
   differs:
@@ -53,7 +57,10 @@ export const refusals = {
 };
 
 /** A recording without what `recordSteps` works out itself. `focus` is an index into its calls. */
-export type RawRecording = Pick<Recording, 'calls' | 'callCount' | 'steps' | 'isStopped' | 'handler'> & {
+export type RawRecording = Pick<
+  Recording,
+  'calls' | 'callCount' | 'caseCount' | 'steps' | 'isStopped' | 'handler'
+> & {
   focus?: number | undefined;
 };
 

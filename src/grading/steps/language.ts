@@ -3,6 +3,7 @@
  * counts calls, and the second takes snapshots in the chosen ones. A tracer does the same in both.
  */
 import type { Step } from '../../domain/steps/recording.ts';
+import type { Effect } from '../programs/protocol.ts';
 
 /** The limits of one snapshot. `entries` applies to each object, and `text` to each string. */
 export const snapshotLimits = { frames: 20, objects: 120, entries: 50, text: 200 };
@@ -11,7 +12,13 @@ export const snapshotLimits = { frames: 20, objects: 120, entries: 50, text: 200
  * The state at a step. `objects` has every object that it refers to, changed or not. An object keeps its reference
  * for the whole run. One that is beyond the limit is written as text, such as `Node {…}`.
  */
-export type Snapshot = Pick<Step, 'kind' | 'stack' | 'omittedFrames' | 'objects' | 'result' | 'isAfterWait'>;
+export type Snapshot = Pick<
+  Step,
+  'kind' | 'stack' | 'omittedFrames' | 'objects' | 'result' | 'isAfterWait'
+> & {
+  /** What a node has done in this turn, if the simulator learns of it only when the turn ends. */
+  pendingEffects?: Effect[];
+};
 
 /** A call from outside into the learner's code. After `await` or `yield`, a frame continues the same call. */
 export interface TracedCall {
@@ -27,6 +34,8 @@ export interface TracedCall {
    */
   step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean;
   record(snapshot: Snapshot): void;
+  /** Its code starts or resumes on an empty stack, or leaves the stack empty. */
+  setRunning?(isRunning: boolean): void;
   /** Follows the last step. `outcome` is the printed value or error. Only a recorded call needs it. */
   end(kind: 'return' | 'throw', outcome?: string): void;
   /** Replaces the outcome of a call that has returned a promise with the promise's value. */
@@ -41,4 +50,6 @@ export interface StepRecorder {
   beginCall(name: string): TracedCall | undefined;
   /** Adds a printed line to the next step. The engine's `console` already does this. */
   print(text: string): void;
+  /** Adds an outgoing call to the next step. The kit's test doubles already do this. */
+  addOutgoing?(text: string): void;
 }

@@ -5,18 +5,26 @@ import { openingStep } from './opening.ts';
 const calls = [
   { number: 0, text: 'app.get(1)', outcome: '{ a: 1, b: 2 }' },
   { number: 1, text: 'app.fetch(1)', outcome: 'Response(302, Location: /a)' },
-  { number: 2, text: 'app.fetch(2)', outcome: 'Response(204)' },
+  { number: 2, text: 'app.fetch(2)', outcome: 'Response(303)' },
   { number: 3, text: 'app.size', outcome: '7' },
 ];
-const steps = calls.map(({ number }): Step => ({ kind: 'return', call: number, stack: [], objects: {} }));
+const steps = calls.map(({ number }): Step => ({
+  kind: 'return',
+  call: number,
+  stack: [],
+  result: { ref: 1 },
+  objects: { 1: { kind: 'object', name: 'Response', entries: [['status', String(301 + number)]] } },
+}));
 
 it.each([
-  ['the call that the message names', '`app.get(1)` is wrong.', '7', 0],
+  ['the call that the failure names', 'app.get(1)', '7', 0],
   ['the call that returned the value', '', '{\n  b: 2,\n  a: 1\n}', 0],
   ['the response with the status', '', "{ what: 'GET', status: 302 }", 1],
   ['the last call that is not a getter', '', 'false', 2],
-])('opens at %s', (_, message, received, index) => {
-  expect(openingStep({ calls, steps, callCount: 4 }, { kind: 'assertion', message, received })).toBe(index);
+])('opens at %s', (_, failedCall, received, index) => {
+  expect(
+    openingStep({ calls, steps, callCount: 4 }, { kind: 'assertion', message: '', failedCall, received }),
+  ).toBe(index);
 });
 
 it('ignores an early call that happens to have returned a count', () => {

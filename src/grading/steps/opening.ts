@@ -1,6 +1,6 @@
-/** Finds the call that went wrong, from what the failure says. */
+/** Finds the call that went wrong, from the failure's fields. */
 import type { Failure } from '../../domain/report.ts';
-import type { Call } from '../../domain/steps/recording.ts';
+import type { Bookmark, Call, Step } from '../../domain/steps/recording.ts';
 import { z } from '../../domain/zod.ts';
 import type { Handler, RawRecording } from './job.ts';
 
@@ -46,32 +46,67 @@ const wordsOf = (text: string): string =>
 const commonValue = /^(?:-?\d+|true|false|null|undefined|none)$/i;
 const recentCalls = 3;
 
-function failedCall(calls: readonly Call[], { message, received }: Failure): number {
-  const status = /\bstatus: (\d+)/.exec(received ?? '')?.[1] ?? received;
+/** The `status` field of the response that each call returned last. */
+function statusesOf(steps: readonly Step[]): Map<number, unknown> {
+  const objects: Step['objects'] = {};
+  const statuses = new Map<number, unknown>();
+  for (const step of steps) {
+    Object.assign(objects, step.objects);
+    const result = typeof step.result === 'object' ? objects[step.result.ref] : undefined;
+    if (result?.name === 'Response') statuses.set(step.call, new Map(result.entries).get('status'));
+  }
+  return statuses;
+}
+
+/** Whether an error that a call has thrown can be the test's failure. */
+function isFailureOf(call: number, steps: readonly Step[], { kind, location }: Failure): boolean {
+  if (!location || location.method !== undefined) return kind !== 'assertion';
+  const frames = steps.filter((step) => step.call === call).flatMap(({ stack }) => stack);
+  return frames.some(({ file }) => file === location.file);
+}
+
+function findFailedCall({ calls, steps }: RawRecording, failure: Failure): number {
+  const { failedCall, received } = failure;
+  const status = /\bstatus(?:'?: |=)(\d+)/.exec(received ?? '')?.[1] ?? received;
+  const statuses = statusesOf(steps);
   const earliest = commonValue.test(received ?? '') ? calls.length - recentCalls : 0;
   const clues: ((call: Call, index: number) => boolean)[] = [
-    ({ hasThrown, outcome = '' }) =>
-      hasThrown === true && message.includes(outcome.replace(/^\w+: |…$/g, '')),
-    ({ text }) => message.includes(text),
+    ({ hasThrown }, index) => hasThrown === true && isFailureOf(index, steps, failure),
+    ({ text }) => text === failedCall,
     ({ outcome }, index) =>
       index >= earliest &&
       outcome !== undefined &&
       received !== undefined &&
       wordsOf(outcome) === wordsOf(received),
-    ({ outcome = '' }) => status !== undefined && /^Response\((\d+)/.exec(outcome)?.[1] === status,
+    (_, index) => status !== undefined && statuses.get(index) === status,
     ({ text }) => text.endsWith(')'),
   ];
   const matches = clues.map((clue) => calls.findLastIndex(clue));
   return matches.find((index) => index >= 0) ?? calls.length - 1;
 }
 
+/** The index of the step where the error arose that the last step throws. It may have passed through an `await`. */
+export function firstOfLastThrows(steps: readonly Step[]): number {
+  const before = steps.findLastIndex(({ kind }) => kind === 'line' || kind === 'return');
+  return steps.findIndex(({ kind }, index) => index > before && kind === 'throw');
+}
+
 /** The step to show first: where the failed call was stopped, where its error arose, or else its first. */
-export function openingStep({ calls, steps, focus, isStopped }: RawRecording, failure: Failure): number {
-  const call = focus ?? failedCall(calls, failure);
+export function openingStep(recording: RawRecording, failure: Failure | undefined): number {
+  const { calls, steps, focus, isStopped } = recording;
+  const call = focus ?? (failure ? findFailedCall(recording, failure) : 0);
   const own = steps.filter((step) => step.call === call);
   const last = own.at(-1);
   if (!last || (isStopped && last === steps.at(-1))) return steps.length - 1;
   const throwsLast = last.kind === 'throw' && calls[call]?.hasThrown;
-  const opening = throwsLast ? own.findLastIndex(({ kind }) => kind !== 'throw') + 1 : 0;
+  const opening = throwsLast ? firstOfLastThrows(own) : 0;
   return steps.indexOf(own[opening] ?? last);
+}
+
+/** The index of the bookmarked call. An edit may have moved it, so it is the nearest call with the same text. */
+export function findBookmark(calls: readonly Call[], { text, node, number }: Bookmark): number | undefined {
+  const distance = (call: Call): number => Math.abs(call.number - number);
+  const alike = calls.filter((call) => call.text === text && call.node === node);
+  const [nearest] = alike.sort((one, other) => distance(one) - distance(other));
+  return nearest && calls.indexOf(nearest);
 }

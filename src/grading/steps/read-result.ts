@@ -20,7 +20,8 @@ const objectSchema = z.object({
 const declarationSchema = z.object({
   scope: z.enum(['local', 'outer', 'module']),
   offset: count,
-  line: count,
+  line: count.optional(),
+  owner: count.optional(),
 });
 
 const frameSchema = z.object({
@@ -34,7 +35,7 @@ const frameSchema = z.object({
 });
 
 const stepSchema = z.object({
-  kind: z.enum(['line', 'return', 'throw']),
+  kind: z.enum(['line', 'return', 'throw', 'pause', 'resume']),
   call: count,
   stack: z.array(frameSchema).min(1),
   omittedFrames: count.optional(),
@@ -42,6 +43,8 @@ const stepSchema = z.object({
   isAfterWait: z.boolean().optional(),
   objects: z.record(z.string().regex(/^\d+$/), objectSchema),
   result: valueSchema.optional(),
+  outgoing: z.array(z.string()).optional(),
+  environment: entriesSchema.optional(),
   printed: z.array(z.string()).optional(),
 });
 
@@ -52,6 +55,8 @@ const callSchema = z.object({
   hasThrown: z.boolean().optional(),
   node: z.string().optional(),
   at: z.number().optional(),
+  crashedAfter: z.string().optional(),
+  testActions: z.array(z.string()).optional(),
 });
 
 const handlerSchema = z.object({
@@ -65,6 +70,7 @@ const recordingSchema = z.object({
   handler: handlerSchema.optional(),
   calls: z.array(callSchema),
   callCount: count,
+  caseCount: count.optional(),
   steps: z.array(stepSchema).min(1),
   focus: count.optional(),
   isStopped: z.boolean().optional(),
@@ -81,10 +87,10 @@ const resultSchema = z.object({
   refusal: z.enum(Object.keys(refusals) as (keyof typeof refusals)[]).optional(),
 });
 
-function refsIn({ stack, objects, result }: Step): number[] {
+function refsIn({ stack, objects, result, environment = [] }: Step): number[] {
   const variables = stack.flatMap((frame) => frame.variables);
   const entries = Object.values(objects).flatMap((object) => object.entries);
-  const values = [result, ...variables.flat(), ...entries.flat()];
+  const values = [result, ...variables.flat(), ...entries.flat(), ...environment.flat()];
   return values.filter((value) => typeof value === 'object').map(({ ref }) => ref);
 }
 

@@ -65,7 +65,7 @@ test('a recording has the input, the calls, the module’s state and the outcome
     ],
     ending: { text: 'It returned:', value: '[]' },
   });
-  expect(recording.steps.map(({ stack }) => stack.at(-1)?.line)).toEqual([2, 3, 3, 4, 4, 4]);
+  expect(recording.steps.map(({ stack }) => stack.at(-1)?.line)).toEqual([2, 2, 3, 3, 2, 4, 4, 4]);
   expect(recording.steps.flatMap(({ printed = [] }) => printed)).toEqual(['404']);
   expect(openingFrame(recording)?.variables.join(' ')).toBe(
     "id,'a' db,<db> table,<db.pastes> row,404 hits,7",

@@ -6,6 +6,7 @@ import { followUpInSandbox } from '../core/handler-run.ts';
 import type { Runtime } from '../core/runtime.ts';
 import { instrumentHandlers } from './javascript/instrument.ts';
 import type { RawRecording } from './job.ts';
+import { firstOfLastThrows } from './opening.ts';
 import { readResult } from './read-result.ts';
 import { describeCut } from './step-log.ts';
 
@@ -56,6 +57,5 @@ const instrumenting = (runtime: Runtime): Runtime => ({
 
 /** The last step or, if it throws, the one where the error arose. */
 function endOf({ steps }: RawRecording): number {
-  const firstThrow = steps.findLastIndex(({ kind }) => kind !== 'throw') + 1;
-  return Math.min(firstThrow, steps.length - 1);
+  return steps.at(-1)?.kind === 'throw' ? firstOfLastThrows(steps) : steps.length - 1;
 }

@@ -27,6 +27,10 @@ export class Box {
   async poll() { while (true) await null; }
   async wait() { await new Promise(() => {}); }
 }
+export async function serve(request, save) {
+  save(await request.text());
+  return Response.json({ id: 1 }, { status: 201 });
+}
 export class Peer {
   seen = 0;
   constructor(readonly env) {}
@@ -45,7 +49,7 @@ const timeout: Failure = { kind: 'timeout', message: 'This test was still runnin
 /** Grades a test, unless its failure is given. */
 async function requestFor(body: string, given?: Failure): Promise<StepsRequest> {
   const source = `import { expect, it } from 'vitest'; import * as kit from 'lockstep/kit';
-    import { Box, Peer } from './box'; it('a', ${body});`;
+    import { Box, Peer, serve } from './box'; it('a', ${body});`;
   const files = { 'box.ts': code, 'double.ts': double, 'a.test.ts': source };
   const report = given
     ? undefined
@@ -112,9 +116,8 @@ it.each([
 
 it('records the end of a long last call, although its values differ in each run', async () => {
   const body = 'expect(b.count(5_000) + Math.random()).toBe(0);';
-  const { steps, cut } = await record(await requestFor(story(body)));
+  const { steps } = await record(await requestFor(story(body)));
   expect(steps.findLastIndex(({ skipped }) => skipped)).toBe(steps.length - 60);
-  expect(cut).toContain('failed with other values');
 });
 
 it('opens at a call that waits forever', async () => {
@@ -132,10 +135,14 @@ it('opens at the handler of the culprit, or of a chosen event', async () => {
     },
   })`);
   const { call, texts, steps } = await record(request);
-  expect(Object.values(steps.at(-1)?.objects ?? {})).toMatchObject([{ entries: [['last', "'t2'"]] }]);
+  expect(steps.at(-1)?.outgoing).toEqual(["env.storage.set('last', 't2')"]);
+  const states = steps.flatMap(({ objects }) =>
+    Object.values(objects).map(({ entries }) => entries.join(' ')),
+  );
+  expect(states).toEqual(expect.arrayContaining(["'t1',5 't2',5", "'last','t2'"]));
   expect(call).toMatchObject({ text: "peer.timer('t1')", node: 'a', at: 5 });
   expect(texts).toHaveLength(4);
-  const { events } = JSON.parse(request.failure.trace ?? '') as Trace;
+  const { events } = JSON.parse(request.failure?.trace ?? '') as Trace;
   const event = events.findLastIndex(({ kind }) => kind === 'timer');
   expect((await record({ ...request, event })).call?.text).toBe("peer.timer('t2')");
 });
@@ -144,10 +151,46 @@ it.each([
   ['measures speed', '() => kit.growth({})'],
   ['measures memory', '() => kit.retention(() => {})'],
   ['may have an endless loop now', story('b.spin();')],
-  ['passes now', story('')],
-  ['fails differently', story('b.get(-1);')],
   ['without running any', '() => { throw new Error("no"); }'],
-  ['not valid TypeScript', '{{'],
+  ['a.test.ts, line 2', '{{'],
 ])('gives the reason: %s', async (reason, body) => {
   await expect(record(await requestFor(body, { kind: 'error', message: 'no' }))).rejects.toThrow(reason);
+});
+
+it('records a passing test with its clock, its store, and the bodies of a request and response', async () => {
+  const body = `const clock = kit.virtualClock(5); const store = new Map();
+    kit.showState('store', () => store); clock.advance(2);
+    const save = (text) => kit.showCall('store.put', [text]).returned(store.set('k', text).size);
+    const response = await serve(new Request('http://a.test/', { method: 'POST', body: 'hi' }), save);
+    expect([response instanceof Response, await response.json()]).toEqual([true, { id: 1 }]);`;
+  const request = await requestFor(story(body), timeout);
+  const { verdict, calls, steps, openAt } = await record({ ...request, failure: undefined });
+  expect([verdict, openAt]).toEqual(['passed', 0]);
+  expect(calls[0]?.testActions).toEqual(['clock.advance(2)']);
+  expect(calls[1]?.text).toContain('Request(POST http://a.test/, hi, content-type: text/plain');
+  expect(calls[1]?.outcome).toBe('Response(201, {"id":1}, content-type: application/json)');
+  const saved = steps.find(({ outgoing }) => outgoing);
+  expect(saved).toMatchObject({
+    outgoing: ["store.put('hi') → 1"],
+    environment: [
+      ['clock', '7'],
+      ['store', {}],
+    ],
+  });
+  expect(Object.values(saved?.objects ?? {})).toMatchObject([{ entries: [["'k'", "'hi'"]] }]);
+});
+
+it('returns to a call that an edit has moved, or else opens at the new failure', async () => {
+  const request = await requestFor(story('b.add(1); b.get(2); b.get(-1);'), {
+    kind: 'error',
+    message: 'old',
+  });
+  const moved = await record({ ...request, bookmark: { text: 'b.get(2)', number: 1 } });
+  expect(moved).toMatchObject({
+    isAtBookmark: true,
+    call: { number: 2 },
+    verdict: { location: { file: 'double.ts' } },
+  });
+  const gone = await record({ ...request, bookmark: { text: 'b.get(3)', number: 1 } });
+  expect(gone).toMatchObject({ isAtBookmark: undefined, call: { text: 'b.get(-1)' } });
 });

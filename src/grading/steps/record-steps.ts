@@ -1,22 +1,20 @@
 import { isTestFile, withoutTestFiles, type Files } from '../../domain/files.ts';
 import type { Limits } from '../../domain/kata/kata.ts';
 import type { Failure, Report, TestRef } from '../../domain/report.ts';
-import type { NoRecording, Recording } from '../../domain/steps/recording.ts';
+import type { Bookmark, NoRecording, Recording } from '../../domain/steps/recording.ts';
 import type { RunEvent } from '../core/events.ts';
 import { grade } from '../core/grade.ts';
 import type { Runtime, StageSuite } from '../core/runtime.ts';
-import { isAboutGrowingData } from '../engine/failures/unbounded-growth.ts';
 import { instrument } from './javascript/instrument.ts';
-import { refusals, type StepsJob, type StepsResult } from './job.ts';
-import { handlerOf, openingStep } from './opening.ts';
+import { refusals, withoutInstrumentation, type StepsJob, type StepsResult } from './job.ts';
+import { findBookmark, handlerOf, openingStep } from './opening.ts';
 import { readResult } from './read-result.ts';
-import { isSameFailure } from './same-failure.ts';
 import { describeCut } from './step-log.ts';
 
 export interface StepsRequest {
   test: Pick<TestRef, 'id' | 'stage'>;
-  /** The test's first failure. */
-  failure: Failure;
+  /** The test's first failure when it was graded, unless it passed. */
+  failure?: Failure | undefined;
   files: Files;
   /** The one whose ID is the test's stage is run. */
   suites: StageSuite[];
@@ -27,6 +25,8 @@ export interface StepsRequest {
   event?: number | undefined;
   /** The `number` of the call to open at, which may be one that an earlier recording left out or shortened. */
   call?: number | undefined;
+  /** Another way to choose that call. It is ignored if the run has no such call. */
+  bookmark?: Bookmark | undefined;
 }
 
 /** How long a call may take before it counts as endless, in a test that did not end. */
@@ -36,21 +36,22 @@ const javaScriptCallMs = 4_000;
 /** Recording makes a test several times slower. */
 const slowdown = 4;
 
-/** Records the steps of a failed test. It runs the test twice: to choose the calls, and to record them. */
+/** Records the steps of a test. It runs the test twice: to choose the calls, and to record them. */
 export async function recordSteps(
   request: StepsRequest,
   runtime: Runtime,
   signal?: AbortSignal,
 ): Promise<Recording | NoRecording> {
-  const { failure, event, call } = request;
-  const handler = handlerOf(failure, event);
+  const { failure, event, bookmark } = request;
+  const call = request.call ?? bookmark?.number ?? (failure ? undefined : 0);
+  const handler = failure && handlerOf(failure, event);
   const noHandler = { reason: 'None of your code ran for this event.' };
   if (event !== undefined && !handler) return noHandler;
   const patience = runtime.prepare ? patienceMs.python : patienceMs.javascript;
   const job = {
     handler,
     call,
-    isOverflow: failure.kind === 'crash' || isAboutGrowingData(failure.advice),
+    isOverflow: isOverflow(failure),
     patienceMs: mayHang(failure) ? patience : undefined,
   };
 
@@ -64,11 +65,13 @@ export async function recordSteps(
   const { focus = -1, ...recording } = second.recording;
   if (event !== undefined && call === undefined && recording.calls[focus]?.node !== handler?.node)
     return noHandler;
-  const { failure: recorded = failure } = second;
-  const hasOtherValues = recorded.kind === 'assertion' && recorded.message !== failure.message;
-  const notes = [hasOtherValues && 'In this run, the test failed with other values.', describeCut(recording)];
-  const cut = notes.filter(Boolean).join(' ') || undefined;
-  return { ...recording, openAt: openingStep(second.recording, recorded), cut };
+  const bookmarked = bookmark && findBookmark(recording.calls, bookmark);
+  if (bookmark && bookmarked === undefined)
+    return recordSteps({ ...request, bookmark: undefined }, runtime, signal);
+  const { verdict } = second;
+  const shownFailure = verdict === 'passed' ? undefined : (verdict ?? failure);
+  const openAt = openingStep({ ...recording, focus: bookmarked ?? second.recording.focus }, shownFailure);
+  return { ...recording, openAt, verdict, isAtBookmark: bookmark && true, cut: describeCut(recording) };
 }
 
 /** Makes a runtime instrument the learner's TypeScript. Python has its own tracing. */
@@ -88,20 +91,14 @@ export const instrumenting = (runtime: Runtime): Runtime => ({
   },
 });
 
+const isOverflow = (failure: Failure | undefined): boolean =>
+  failure?.kind === 'crash' || failure?.isDataOverflow === true;
+
 /** A test that hangs while it shrinks a case keeps the failure that it had found. */
-const wasShrinking = ({ story }: Failure): boolean =>
-  /Shrinking has not finished|before shrinking/.test(story?.[0] ?? '');
+const mayHang = (failure: Failure | undefined): boolean =>
+  failure?.kind === 'timeout' || failure?.isShrinking === true || isOverflow(failure);
 
-const mayHang = (failure: Failure): boolean =>
-  failure.kind === 'timeout' ||
-  failure.kind === 'crash' ||
-  isAboutGrowingData(failure.advice) ||
-  wasShrinking(failure);
-
-interface RunResult extends StepsResult {
-  /** The requested failure, with the values that it had in this run. */
-  failure: Failure | undefined;
-}
+type RunResult = StepsResult & Pick<Recording, 'verdict'>;
 
 async function run(
   { test, failure, files, suites, hiddenSuites, limits, seed }: StepsRequest,
@@ -110,13 +107,13 @@ async function run(
   signal: AbortSignal | undefined,
 ): Promise<RunResult | NoRecording> {
   const stages = suites.filter(({ id }) => id === test.stage);
-  const factor = failure.kind === 'timeout' && !steps.plan ? 1 : slowdown;
+  const factor = failure?.kind === 'timeout' && !steps.plan ? 1 : slowdown;
   const request = {
     files: stages[0]?.own ? files : withoutTestFiles(files),
     stages,
     hiddenSuites,
     limits: { ...limits, testMs: factor * limits.testMs, suiteMs: factor * limits.suiteMs },
-    seed: failure.rerunSeed ?? seed,
+    seed: failure?.rerunSeed ?? seed,
     only: test.id,
     stopAtFailure: true,
     steps,
@@ -140,30 +137,34 @@ async function run(
   // A suspect call is to blame for a crash. At a timeout, it is only the last of many slow ones.
   const hasTimedOut = report.stages[0]?.tests[0]?.outcome === 'timeout';
   const isCutShort = latest.shouldStop || (result.plan?.stop !== undefined && !hasTimedOut);
-  const mismatch = isCutShort ? undefined : explainMismatch(report, test.id, failure);
-  if (mismatch) return { reason: mismatch };
+  const reason = isCutShort ? undefined : explainUnfinished(report, test.id, failure);
+  if (reason) return { reason };
   if (result.refusal) return { reason: refusals[result.refusal] };
   if (!result.plan && !result.recording) return { reason: tooLong };
-  const failures = report.stages[0]?.tests[0]?.failures;
-  return { ...result, failure: failures?.find((other) => isSameFailure(failure, other)) };
+  return { ...result, verdict: isCutShort ? undefined : verdictOf(report) };
+}
+
+function verdictOf({ stages: [stage] }: Report): Recording['verdict'] {
+  const test = stage?.tests[0];
+  if (test?.outcome === 'passed') return 'passed';
+  const failure = test?.failures[0];
+  return failure && { ...failure, message: withoutInstrumentation(failure.message) };
 }
 
 const tooLong =
   'This test takes too long to record. It is slow as a whole, or is stuck in a built-in function.';
 
-/** Says why a run does not show the failure, unless it does. */
-function explainMismatch(
+/** Says why a run did not reach the end of the test, unless it did. */
+function explainUnfinished(
   { stages: [stage], death }: Report,
   id: string,
-  failure: Failure,
+  failure: Failure | undefined,
 ): string | undefined {
   const test = stage?.tests.find((each) => each.id === id);
   const cause = stage?.tests.length ? undefined : (death ?? stage?.failures[0]);
+  if (cause?.location) return `${cause.message} (${cause.location.file}, line ${cause.location.line})`;
   if (!test) return cause?.message ?? 'This test no longer exists. Run the tests again.';
-  if (test.outcome === 'passed')
-    return 'This test passes now. Either your code has changed, or it depends on an earlier test, on random numbers or on the real time.';
   if (test.outcome === 'timeout') return mayHang(failure) ? tooLong : refusals.stuck;
   if (test.outcome === 'crashed') return 'This test crashes the runtime before its steps can be recorded.';
-  if (wasShrinking(failure) || test.failures.some((other) => isSameFailure(failure, other))) return undefined;
-  return 'This test fails differently now. Either your code has changed, or it depends on an earlier test, on random numbers or on the real time.';
+  return undefined;
 }

@@ -4,6 +4,7 @@ import type { StepListener } from '../../kit/step-hooks.ts';
 import { testCase } from '../../kit/test-case.ts';
 import { idleIntervalMs, type EngineEvent } from '../core/events.ts';
 import { CaseCalls } from './case-calls.ts';
+import { Environment } from './environment/environment.ts';
 import { refusals } from './job.ts';
 import type { Handler, Plan, PlannedCall, StepsEvent, StepsJob, StepsResult } from './job.ts';
 import type { Snapshot, StepRecorder, TracedCall } from './language.ts';
@@ -16,12 +17,6 @@ const now = performance.now.bind(performance);
 const stepsPerCheck = 128;
 /** A call that has taken this long is reported in advance, because it may use up the memory. */
 const suspectAfterMs = 10;
-
-/** How a story writes the calls of Python's special methods. */
-const pythonOperators = new Map([
-  ['__len__', /^len\(/],
-  ['__contains__', / in \w+$/],
-]);
 
 const idsIn = ({ calls }: Plan): string => calls.map(({ id }) => id).join();
 
@@ -39,7 +34,8 @@ function currentCase(): CaseCalls<RunningCall> {
 
 export class Recorder implements StepRecorder, StepListener {
   readonly job: StepsJob;
-  /** The call that made the last step, until it ends. */
+  readonly environment: Environment = new Environment(this);
+  /** The call whose code is on the stack. */
   running: RunningCall | undefined;
   /** The time for which the test has been waiting without a step. */
   idleMs = 0;
@@ -48,7 +44,9 @@ export class Recorder implements StepRecorder, StepListener {
   #isActive = false;
   #callCount = 0;
   #log = new StepLog();
-  #storyText: string | undefined;
+  /** The last case that has called the code, and the number of such cases. */
+  #lastCase: CaseCalls<RunningCall> | undefined;
+  #caseCount = 0;
 
   constructor(job: StepsJob, emit: (event: StepsEvent) => void) {
     this.job = job;
@@ -56,15 +54,22 @@ export class Recorder implements StepRecorder, StepListener {
     this.#planned = new Map(job.plan?.calls.map((call) => [call.id, call]));
   }
 
+  get latest(): RunningCall | undefined {
+    return this.#isActive && this.job.plan && !testCase.current.isRepeat
+      ? currentCase().notes.at(-1)
+      : undefined;
+  }
+
   /** Must see each of the engine's events before it is sent. */
-  observe({ type }: EngineEvent): void {
+  observe(event: EngineEvent): void {
+    const { type } = event;
     if (type === 'test-started') {
       this.#isActive = true;
       this.#callCount = 0;
       this.#log = new StepLog();
     }
     if (!this.#isActive) return;
-    if (type === 'test-finished') this.#finish(false);
+    if (type === 'test-finished') this.#finish(false, event.outcome === 'passed');
     if (type !== 'idle') return;
     this.idleMs += idleIntervalMs;
     if (2 * this.idleMs >= (this.job.patienceMs ?? Infinity)) this.#finish(true);
@@ -73,16 +78,21 @@ export class Recorder implements StepRecorder, StepListener {
 
   beginCall(name: string): TracedCall | undefined {
     if (!this.#isActive || testCase.current.isRepeat) return undefined;
+    const calls = currentCase();
+    const isFirst = calls.count === 0;
     const call = new RunningCall(this, this.#callCount++, name);
-    const storyText = this.#takeStoryText(name);
+    if (isFirst && calls.count > 0) {
+      this.#lastCase = calls;
+      this.#caseCount += 1;
+    }
+    const storyText = this.environment.takeStoryText(name);
     const planned = this.#planned.get(call.id);
     if (planned) call.recordIn(this.#log, planned, storyText);
-    this.running = call;
     return call;
   }
 
-  onStoryCall(text: string): void {
-    this.#storyText = text;
+  addOutgoing(text: string): void {
+    this.running?.log?.addOutgoing({ text });
   }
 
   onMeasurement(what: 'speed' | 'memory'): void {
@@ -115,26 +125,24 @@ export class Recorder implements StepRecorder, StepListener {
     if (!stop && idsIn(plan) !== idsIn(this.job.plan)) return { refusal: 'differs' };
     const { steps, calls: recorded } = this.#log;
     const isStopped = stop && true;
+    for (const { log } of calls.notes) log?.flush();
     return {
-      recording: { steps, calls: recorded, callCount: calls.count, focus: focus?.log?.index, isStopped },
+      recording: {
+        steps,
+        calls: recorded,
+        callCount: calls.count,
+        caseCount: this.#caseCount,
+        focus: focus?.log?.index,
+        isStopped,
+      },
     };
   }
 
-  #finish(isWaiting: boolean): void {
-    const calls = currentCase();
+  #finish(isWaiting: boolean, hasPassed = false): void {
+    const calls = (hasPassed && this.#lastCase) || currentCase();
     const pending = isWaiting ? calls.notes.findLast(({ hasEnded }) => !hasEnded) : undefined;
     this.send(this.resultOf(calls, pending), isWaiting);
     this.#isActive = false;
-  }
-
-  /** The story's text, if it is about this function. The story may have called a helper of the test instead. */
-  #takeStoryText(name: string): string | undefined {
-    const text = this.#storyText;
-    const callee = text?.split('(', 1)[0]?.split(/[ .]/).at(-1);
-    const isAboutIt = pythonOperators.get(name)?.test(text ?? '') ?? callee === name;
-    if (!isAboutIt) return undefined;
-    this.#storyText = undefined;
-    return text;
   }
 }
 
@@ -150,6 +158,7 @@ class RunningCall implements TracedCall, CallNote {
   log: CallLog | undefined;
   readonly #recorder: Recorder;
   readonly #case = currentCase();
+  readonly #task = testCase.current.simulation?.sim.handling;
   #isListed = false;
   #storyText: string | undefined;
   #startedAt: number | undefined;
@@ -184,20 +193,31 @@ class RunningCall implements TracedCall, CallNote {
     this.#list();
   }
 
+  /** Whether the handler that made this call is still running. */
+  get isHandling(): boolean {
+    const sim = testCase.current.simulation?.sim;
+    return this.handler !== undefined && sim?.handling === this.#task;
+  }
+
+  setRunning(isRunning: boolean): void {
+    this.#recorder.running = isRunning ? this : undefined;
+    this.#recorder.environment.invalidate();
+  }
+
   describe(text: string): void {
     if (this.log) this.log.call.text = this.#storyText ?? text;
   }
 
   step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
-    this.#recorder.running = this;
     this.#recorder.idleMs = 0;
     this.stepCount += 1;
     if (this.stepCount % stepsPerCheck === 0) this.#checkTime();
     return this.log?.wants(this.stepCount, kind, file, line, isLast) ?? false;
   }
 
-  record(snapshot: Snapshot): void {
-    this.log?.record(snapshot);
+  record({ pendingEffects, ...snapshot }: Snapshot): void {
+    const { environment, objects } = this.#recorder.environment.read(pendingEffects);
+    this.log?.record({ ...snapshot, environment, objects: { ...snapshot.objects, ...objects } });
     if (this.stepCount !== this.#stopAfter) return;
     this.#reportLoop(true);
     this.log = undefined;
@@ -205,7 +225,6 @@ class RunningCall implements TracedCall, CallNote {
 
   end(kind: 'return' | 'throw', outcome?: string): void {
     this.hasEnded = true;
-    this.#recorder.running = undefined;
     if (kind === 'throw') this.#list();
     // The simulator ends the handler of a node that crashes by throwing through it.
     const isInterrupted = this.handler && !testCase.current.simulation?.sim.running;

@@ -1,7 +1,6 @@
 import type { Call, Step } from '../../domain/steps/recording.ts';
 import { plural, truncate } from '../../domain/text.ts';
 import type { PlannedCall, RawRecording } from './job.ts';
-import type { Snapshot } from './language.ts';
 
 /** Beyond its quota, a call records a line only this many times. That leaves room for the lines after a loop. */
 const maxVisits = 3;
@@ -14,6 +13,30 @@ const tailSteps = 60;
 const sizeLimits = { base: 30_000, perStep: 3_000 };
 /** The output that one step keeps. */
 const printLimits = { lines: 20, length: 1_000 };
+
+/** A line of text, to which a call's outcome may be added later. */
+export interface Line {
+  readonly text: string;
+}
+
+/** Keeps the first lines, and counts the rest. */
+class Lines {
+  readonly #kept: Line[] = [];
+  #count = 0;
+
+  add(line: Line): void {
+    this.#count += 1;
+    if (this.#count <= printLimits.lines) this.#kept.push(line);
+  }
+
+  /** Undefined if there are none. */
+  read(noun: string): string[] | undefined {
+    if (this.#count === 0) return undefined;
+    const texts = this.#kept.map(({ text }) => truncate(text, printLimits.length));
+    const dropped = this.#count - texts.length;
+    return dropped > 0 ? [...texts, `… ${plural(dropped, `more ${noun}`)}`] : texts;
+  }
+}
 
 /** The steps of a run. Each keeps only the objects that have changed. */
 export class StepLog {
@@ -49,8 +72,11 @@ export class CallLog {
   readonly #maxSize: number;
   #size = 0;
   #skipped = 0;
-  #printed: string[] = [];
-  #printedCount = 0;
+  #printed = new Lines();
+  /** The outgoing calls, by the index of the step that follows them. */
+  readonly #outgoing = new Map<number, Lines>();
+  #latestOutgoing: Lines | undefined;
+  readonly #testActions = new Lines();
 
   /** `stopAfter` is set for an endless call. */
   constructor(
@@ -79,23 +105,40 @@ export class CallLog {
     return isWanted;
   }
 
-  record(snapshot: Snapshot): void {
-    const dropped = this.#printedCount - this.#printed.length;
-    if (dropped > 0) this.#printed.push(`… ${plural(dropped, 'more line')}`);
+  record(snapshot: Omit<Step, 'call'>): void {
+    const printed = this.#printed.read('line');
+    if (this.#latestOutgoing) this.#outgoing.set(this.#log.steps.length, this.#latestOutgoing);
     this.#size += this.#log.add({
       ...snapshot,
       call: this.index,
       ...(this.#skipped > 0 && { skipped: this.#skipped }),
-      ...(this.#printedCount > 0 && { printed: this.#printed }),
+      ...(printed && { printed }),
     });
     this.#skipped = 0;
-    this.#printed = [];
-    this.#printedCount = 0;
+    this.#printed = new Lines();
+    this.#latestOutgoing = undefined;
   }
 
   print(text: string): void {
-    this.#printedCount += 1;
-    if (this.#printedCount <= printLimits.lines) this.#printed.push(truncate(text, printLimits.length));
+    this.#printed.add({ text });
+  }
+
+  addOutgoing(line: Line): void {
+    this.#latestOutgoing ??= new Lines();
+    this.#latestOutgoing.add(line);
+  }
+
+  addTestAction(line: Line): void {
+    this.#testActions.add(line);
+  }
+
+  /** Writes the outgoing calls and the test's actions to the log, with the outcomes that they have by now. */
+  flush(): void {
+    this.call.testActions = this.#testActions.read('action');
+    for (const [index, lines] of this.#outgoing) {
+      const step = this.#log.steps[index];
+      if (step) step.outgoing = lines.read('call');
+    }
   }
 
   /** Counts a visit. It runs millions of times in an endless loop, so it builds no key. */
@@ -108,7 +151,7 @@ export class CallLog {
   }
 }
 
-const kinds: readonly Step['kind'][] = ['line', 'return', 'throw'];
+const kinds: readonly Step['kind'][] = ['line', 'return', 'throw', 'pause', 'resume'];
 
 export function describeCut({ calls, callCount, steps }: RawRecording): string | undefined {
   const skipped = steps.reduce((sum, step) => sum + (step.skipped ?? 0), 0);

@@ -3,14 +3,14 @@ import type { Files } from '../../../domain/files.ts';
 import type { Kata } from '../../../domain/kata/kata.ts';
 import { createLimiter } from '../../../domain/limiter.ts';
 import type { TestReport } from '../../../domain/report.ts';
-import type { NoRecording, Recording } from '../../../domain/steps/recording.ts';
+import type { Bookmark, NoRecording, Recording } from '../../../domain/steps/recording.ts';
 import type { StageSuite } from '../../../grading/core/runtime.ts';
 import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import type { GradeKind } from '../../../grading/verdict/submission.ts';
 import { requestFor } from '../verdict/grader.ts';
 import type { Python } from './python.ts';
 
-/** A failed test to step through. */
+/** A test to step through. */
 export interface StepsRequest {
   kind: GradeKind;
   test: TestReport;
@@ -18,6 +18,7 @@ export interface StepsRequest {
   event?: number;
   /** The number of a call to open at, which an earlier recording left out or shortened. */
   call?: number;
+  bookmark?: Bookmark;
 }
 
 export interface RecordedTest {
@@ -46,18 +47,17 @@ export function createStepRecorder(
   // Each open failure with an endless loop asks for a recording, and the stepper then asks for the same one.
   const limit = createLimiter(1);
   let latest: { key: string; recorded: RecordedTest } | undefined;
-  return ({ kind, test, event, call }, signal) =>
+  return ({ kind, test, event, call, bookmark }, signal) =>
     limit(async () => {
       const { files } = autosave.session;
       const [failure] = test.failures;
-      if (!failure) return { reason: 'This test has no failure.' };
-      const key = JSON.stringify([kind, test.id, failure.message, event, call]);
+      const key = JSON.stringify([kind, test.id, failure?.message, event, call, bookmark]);
       if (latest?.key === key && latest.recorded.files === files) return latest.recorded;
 
       const { recordSteps } = await loadRecorder();
       const graded = await requestFor(kind, files, { limits, hiddenSuites }, test);
       const runtime = python ? await python.load() : workerRuntime();
-      const request = { ...graded, suites: graded.stages, test, failure, event, call };
+      const request = { ...graded, suites: graded.stages, test, failure, event, call, bookmark };
       const recording = await recordSteps(request, runtime, signal);
       if ('reason' in recording) return recording;
       latest = { key, recorded: { recording, files } };

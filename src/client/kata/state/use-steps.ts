@@ -15,7 +15,7 @@ export function useSteps(workspace: Workspace, request: StepsRequest): Steps {
   const [result, setResult] = useState<RecordedTest | NoRecording>();
   const [error, setError] = useState<Error>();
   const isDue = !workspace.verdicts.grading.value && !error;
-  const { test, event, call } = request;
+  const { test, event, call, bookmark } = request;
   useEffect(() => {
     setResult(undefined);
     if (!isDue) return undefined;
@@ -26,6 +26,6 @@ export function useSteps(workspace: Workspace, request: StepsRequest): Steps {
     );
     return () => controller.abort();
     // Reading the results again creates new objects, but only another run changes the duration.
-  }, [isDue, test.id, test.durationMs, event, call]);
+  }, [isDue, test.id, test.durationMs, event, call, bookmark]);
   return { result: error ? { reason: error.message } : result, retry: error && (() => setError(undefined)) };
 }

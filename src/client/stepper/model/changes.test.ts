@@ -8,46 +8,91 @@ import { createTracer } from '../../../grading/steps/javascript/tracer.ts';
 import { tracerPackage } from '../../../grading/steps/job.ts';
 import type { TracedCall } from '../../../grading/steps/language.ts';
 import { StepLog } from '../../../grading/steps/step-log.ts';
-import { changesAt } from './changes.ts';
-import { indexRecording, momentAt, type Moment } from './run.ts';
+import { changesAt, describeCause } from './changes.ts';
+import { checkStatements, ProgramWriter } from './programs-fixture.ts';
+import { indexRecording, momentAt, type Moment, type Run } from './run.ts';
 import { outerVariables, variablesIn } from './scopes.ts';
 
-/** Calls `main` with all inputs at once, and records the first call. */
-async function record(source: string, inputs: unknown[] = [0]): Promise<Moment[]> {
-  const log = new StepLog();
-  const ignore = (): void => undefined;
-  const call: TracedCall = {
-    isRecorded: true,
-    needsSteps: true,
-    describe: (text) => void log.calls.push({ text, number: 0 }),
-    step: () => true,
-    record: (snapshot) => void log.add({ ...snapshot, call: 0 }),
-    end: ignore,
-    fulfil: ignore,
-  };
-  const tracer = createTracer({
-    beginCall: () => (log.calls.length === 0 ? call : undefined),
-    print: ignore,
-  });
+type Main = (input: unknown) => unknown;
+
+function load(code: string, tracer: object = {}): Main {
   const compile = ((text, _, params) => compileFunction(text, params)) as ModuleEnvironment['compile'];
   const environment = { modules: {}, forSuite: { [tracerPackage]: tracer }, forCode: {}, compile };
-  const code = instrument(compileModule(source, 'a.ts'), 'a.ts');
-  const { main } = evaluateModule(environment, 'a.ts', code) as { main: (input: unknown) => unknown };
-  await Promise.all(inputs.map((input) => main(input)));
-  const run = indexRecording({ calls: log.calls, steps: log.steps, callCount: 1, openAt: 0 });
+  return (evaluateModule(environment, 'a.ts', code) as { main: Main }).main;
+}
+
+/** Records the first `limit` calls that `test` makes. */
+async function recordRun(source: string, limit: number, test: (main: Main) => unknown): Promise<Run> {
+  const log = new StepLog();
+  const ignore = (): void => undefined;
+  const callOf = (number: number): TracedCall => ({
+    isRecorded: true,
+    needsSteps: true,
+    describe: (text) => {
+      log.calls[number] = { text, number };
+    },
+    step: () => true,
+    record: (snapshot) => void log.add({ ...snapshot, call: number }),
+    end: ignore,
+    fulfil: ignore,
+  });
+  const tracer = createTracer({
+    beginCall: () => (log.calls.length < limit ? callOf(log.calls.length) : undefined),
+    print: ignore,
+  });
+  await test(load(instrument(compileModule(source, 'a.ts'), 'a.ts'), tracer));
+  return indexRecording({ calls: log.calls, steps: log.steps, callCount: limit, openAt: 0 });
+}
+
+/** Calls `main` with all inputs at once. */
+async function record(source: string, inputs: unknown[] = [0], limit = 1): Promise<Moment[]> {
+  const run = await recordRun(source, limit, (main) => Promise.all(inputs.map((input) => main(input))));
   return run.steps.map((_, position) => momentAt(run, position));
 }
 
 /** Leaves out the last step, which sums up the call. */
 function statementsOf(moments: Moment[]): string[] {
-  const changes = moments.slice(0, -1).map(changesAt);
-  return changes.flatMap(({ title, list }) =>
-    list.map(({ path, before, after }) => `${title}: ${path} ${before ?? 'new'} ${after}`),
-  );
+  return moments.slice(0, -1).flatMap((moment) => {
+    const changes = changesAt(moment);
+    return changes.list.map(({ path, before, after, cause }) =>
+      `${changes.title}: ${path} ${before ?? 'new'} ${after} ${describeCause(cause, changes, moment) ?? ''}`.trim(),
+    );
+  });
 }
 
+const seeds = Array.from({ length: 30 }, (_, seed) => seed);
+
+it.each(seeds)(
+  'changes no result of random program %i, and credits each change to its line and call',
+  async (seed) => {
+    const writer = new ProgramWriter(seed, 'typescript');
+    writer.addProgram('main');
+    const source = writer.lines.join('\n');
+    const runs: { written: string[]; results: unknown[] }[] = [];
+    const test = async (create: Main): Promise<void> => {
+      const written: string[] = [];
+      const tag = (via: string, slot: string): string | undefined => {
+        written.push(`${via} ${slot} #${written.length}`);
+        return written.at(-1);
+      };
+      const main = create(tag) as Main;
+      runs.push({ written, results: await Promise.all([main('1'), main('2'), main('3')]) });
+    };
+    await test(load(compileModule(source, 'a.ts')));
+    // Call 3 is not recorded, and interferes with the others.
+    const { falsehoods, credited } = checkStatements(await recordRun(source, 3, test));
+    expect(runs[1]).toEqual(runs[0]);
+    expect(falsehoods, source).toEqual([]);
+    const shared = runs[0]?.written.filter((value) => /^[12]\S* (?:state|outer|total)/.test(value));
+    expect(
+      shared?.filter((value) => !credited.has(value)),
+      source,
+    ).toEqual([]);
+  },
+);
+
 it.each([
-  ['const x of [1, 2]', 'new 2'],
+  ['const x of [1, 2]', '1 2'],
   ['let x = 1; x < 3; x++', '1 2'],
 ])('credits the variable of `for (%s)` to that line', async (header, second) => {
   const moments = await record(`export function main() {\nfor (${header})\nString(x);\n}`);
@@ -67,7 +112,8 @@ it('does not credit a line with what an unrecorded call did during its `await`',
   const source = 'let last = 0; export async function main(n) {\nlast = n;\nawait 0;\nreturn last; }';
   expect(statementsOf(await record(source, [1, 2]))).toEqual([
     'Changed by line 2: last 0 1',
-    'Changed by line 3 or while it waited: last 1 2',
+    'Changed since line 3 began: last 1 2 outside the recorded lines',
+    'Changed since line 3 began: last 1 2 outside the recorded lines',
   ]);
 });
 
@@ -83,4 +129,41 @@ it('lists a variable under the function that declares it, also after an `await`'
 it('names only what it knows of a destructured argument', async () => {
   const [first] = await record('export const main = ({ capacity: max, ttl = 5 }) => max;', [{ capacity: 3 }]);
   expect(first?.run.calls[0]?.text).toBe('main({ capacity: 3, … })');
+});
+
+it('names the call and line that wrote during an `await`', async () => {
+  const source = 'let last = 0; export async function main(n) {\nlast = n;\nawait 0;\nreturn last; }';
+  expect(statementsOf(await record(source, [1, 2], 2))).toContain(
+    'Changed since line 3 began: last 1 2 by call 2, line 2',
+  );
+});
+
+it('says that an object was replaced by one that looks the same', async () => {
+  const moments = await record('export function main(a) {\na = [1];\nreturn; }', [[1]]);
+  expect(statementsOf(moments)).toEqual(['Changed by line 2: a [1] another [1]']);
+});
+
+it('does not credit a line with an earlier change to an object that it brings into sight', async () => {
+  const moments = await record(
+    `export function main(box) {
+    let item = box();
+    item = 0;
+    box().n = 2;
+    item = box();
+    return; }`,
+    [
+      (
+        (item) => () =>
+          item
+      )({ n: 1 }),
+    ],
+  );
+  expect(statementsOf(moments).join()).not.toContain('item.n');
+});
+
+it('does not credit a field’s initialiser with the fields after it', async () => {
+  const moments = await record('class A {\na = new Map();\nb = 1;\n}\nexport const main = () => new A();');
+  expect(statementsOf(moments).filter((text) => text.includes('this.b'))).toEqual([
+    'Changed by line 5: this.b new 1',
+  ]);
 });

@@ -1,4 +1,10 @@
-import type { Entry, ObjectState, Step, Value } from '../../../domain/steps/recording.ts';
+import {
+  isItem,
+  type Entry,
+  type ObjectState,
+  type Step,
+  type Value,
+} from '../../../domain/steps/recording.ts';
 
 /** The objects at one step, by their reference. */
 export type Heap = (ref: number) => ObjectState | undefined;
@@ -19,7 +25,17 @@ export function versionsOf(steps: readonly Step[]): Versions {
 }
 
 export function heapAt(versions: Versions, position: number): Heap {
-  return (ref) => versions.get(ref)?.findLast(({ step }) => step <= position)?.state;
+  return (ref) => {
+    const states = versions.get(ref) ?? [];
+    let low = 0;
+    let high = states.length;
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      if ((states[middle]?.step ?? 0) <= position) low = middle + 1;
+      else high = middle;
+    }
+    return states[low - 1]?.state;
+  };
 }
 
 export const refOf = (value: Value | undefined): number | undefined =>
@@ -40,7 +56,8 @@ export const keyText = (key: Value): string => (typeof key === 'string' ? key : 
 
 /** The path to an entry of the object at `path`, as in `this.log[2]`. */
 export function pathTo(path: string, { kind }: ObjectState, key: Value): string {
-  return kind === 'object' ? `${path}.${keyText(key)}` : `${path}[${keyText(key) || '…'}]`;
+  const isField = kind !== 'map' && !isItem({ kind }, key);
+  return isField ? `${path}.${keyText(key)}` : `${path}[${keyText(key) || '…'}]`;
 }
 
 /** The objects that a step's variables lead to, nearest first, each with its shortest path. */
@@ -54,6 +71,7 @@ export function reachableObjects(step: Step, heap: Heap): Map<number, string> {
     for (const [name, value] of frame.variables) reach(value, keyText(name));
   }
   reach(step.result, 'result');
+  for (const [name, value] of step.environment ?? []) reach(value, keyText(name));
   for (const [ref, path] of paths) {
     const state = heap(ref);
     state?.entries.forEach(([key, value]) => reach(value, pathTo(path, state, key)));

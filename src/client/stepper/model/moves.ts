@@ -8,8 +8,9 @@ export const forward: Move = ({ run, position }) => Math.min(position + 1, run.s
 
 export const back: Move = ({ position }) => Math.max(position - 1, 0);
 
+/** The two sides of a wait are in the middle of a line, so they do not count. */
 const isInOneOf = (frames: readonly Frame[], step: Step): boolean =>
-  frames.some(({ id }) => id === step.stack.at(-1)?.id);
+  step.kind !== 'pause' && step.kind !== 'resume' && frames.some(({ id }) => id === step.stack.at(-1)?.id);
 
 function nextStepIn(frames: readonly Frame[], { run, position }: Moment): number | undefined {
   const found = run.steps.findIndex((step, index) => index > position && isInOneOf(frames, step));
@@ -48,7 +49,8 @@ export const previousCall: Move = ({ run, position }) =>
 
 /** To the next time that a line runs or, failing that, to the last time. */
 export function toLine({ run, position }: Moment, file: string, line: number): number {
-  const visits = run.steps.flatMap(({ stack }, index) => {
+  const visits = run.steps.flatMap(({ kind, stack }, index) => {
+    if (kind === 'pause' || kind === 'resume') return [];
     const innermost = stack.at(-1);
     return innermost?.file === file && innermost.line === line ? [index] : [];
   });

@@ -1,4 +1,4 @@
-import type { Entry, ObjectState, Value } from '../../../domain/steps/recording.ts';
+import { isItem, type Entry, type ObjectState, type Value } from '../../../domain/steps/recording.ts';
 import { truncate } from '../../../domain/text.ts';
 import type { Moment } from './run.ts';
 
@@ -52,7 +52,7 @@ export function previewObject(moment: Moment, state: ObjectState, room: number):
 
 function previewEntry(moment: Moment, { kind }: ObjectState, entry: Entry, room: number): Preview {
   const value = preview(moment, entry[1], room);
-  if (kind === 'array' || kind === 'set') return value;
+  if (isItem({ kind }, entry[0])) return value;
   const key = preview(moment, entry[0], room);
   return { text: `${key.text}: ${value.text}`, isWhole: key.isWhole && value.isWhole };
 }

@@ -1,4 +1,4 @@
-import type { Frame, Recording, Step } from '../../../domain/steps/recording.ts';
+import type { Frame, ObjectState, Recording, Step } from '../../../domain/steps/recording.ts';
 import { heapAt, reachableObjects, versionsOf, type Heap, type Versions } from './heap.ts';
 import { findLinkedObjects, labelObjects } from './links.ts';
 
@@ -37,6 +37,18 @@ export function momentAt(run: Run, position: number): Moment {
   if (!step || !frame) throw new RangeError(`The recording has no step ${position}.`);
   const heap = heapAt(run.versions, position);
   return { run, position, step, frame, heap, paths: reachableObjects(step, heap) };
+}
+
+const reachableRefs = new WeakMap<Step, ReadonlySet<number>>();
+
+/** An object's state, if the step at this position has read it. */
+export function stateAt({ steps, versions }: Run, position: number, ref: number): ObjectState | undefined {
+  const step = steps[position];
+  if (!step) return undefined;
+  const heap = heapAt(versions, position);
+  const refs = reachableRefs.get(step) ?? new Set(reachableObjects(step, heap).keys());
+  reachableRefs.set(step, refs);
+  return refs.has(ref) ? heap(ref) : undefined;
 }
 
 /** The positions of all steps in the moment's call. */

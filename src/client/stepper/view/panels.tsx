@@ -3,7 +3,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Frame } from '../../../domain/steps/recording.ts';
 import { plural } from '../../../domain/text.ts';
 import { StaticCode, useHighlighted } from '../../editor/static-code.tsx';
-import type { Change, Changes } from '../model/changes.ts';
+import type { Cause } from '../model/causes.ts';
+import { describeCause, type Change, type Changes } from '../model/changes.ts';
 import { linesRun, toLine } from '../model/moves.ts';
 import type { Moment } from '../model/run.ts';
 
@@ -54,31 +55,47 @@ export function CallList({
         </span>
       </h3>
       <ol class="stepper-scroll stepper-mono" ref={list} aria-label="Calls" tabIndex={0} translate={false}>
-        {calls.map(({ number, text, outcome, hasThrown, node, at }, index) => {
-          const start = callSteps[index]?.[0];
-          const open = (): void => (start === undefined ? onRecord(number) : onMove(start));
-          return (
-            <Fragment key={number}>
-              {gapBefore(index)}
-              <li aria-current={index === step.call ? 'step' : undefined}>
-                <button type="button" tabIndex={-1} onClick={open}>
-                  {at !== undefined && (
-                    <span class="soft">
-                      {at} ms, {node}:{' '}
+        {calls.map(
+          ({ number, text, outcome, hasThrown, node, at, crashedAfter, testActions = [] }, index) => {
+            const start = callSteps[index]?.[0];
+            const open = (): void => (start === undefined ? onRecord(number) : onMove(start));
+            return (
+              <Fragment key={number}>
+                {gapBefore(index)}
+                <li aria-current={index === step.call ? 'step' : undefined}>
+                  <button type="button" tabIndex={-1} onClick={open}>
+                    <span class="stepper-call">
+                      <span class="soft">{number + 1}. </span>
+                      {at !== undefined && (
+                        <span class="soft">
+                          {at} ms, {node}:{' '}
+                        </span>
+                      )}
+                      {text}
                     </span>
-                  )}
-                  {text}
-                  {outcome !== undefined && (node === undefined || hasThrown) && (
-                    <span class="soft">
-                      {' '}
-                      {hasThrown ? 'throws' : '→'} {outcome}
-                    </span>
-                  )}
-                </button>
-              </li>
-            </Fragment>
-          );
-        })}
+                    {outcome !== undefined && (node === undefined || hasThrown) && (
+                      <span class="stepper-call soft">
+                        {' '}
+                        {hasThrown ? 'throws' : '→'} {outcome}
+                      </span>
+                    )}
+                    {crashedAfter && (
+                      <span class="stepper-call stepper-thrown">
+                        {' '}
+                        The node crashed after {crashedAfter}. Later lines had no effect.
+                      </span>
+                    )}
+                  </button>
+                </li>
+                {testActions.map((action, rank) => (
+                  <li key={rank} class="stepper-action soft">
+                    test: {action}
+                  </li>
+                ))}
+              </Fragment>
+            );
+          },
+        )}
         {gapBefore(calls.length)}
       </ol>
     </section>
@@ -138,20 +155,43 @@ function changeText({ before, after }: Change): string {
   return `${before} → ${after ?? '(removed)'}`;
 }
 
-export function ChangeList({ changes, isHandler }: { changes: Changes; isHandler: boolean }) {
-  const { title, hasBaseline, list } = changes;
-  const caveat = isHandler
-    ? 'Writes to stores are under Calls.'
-    : 'Writes to the test’s own objects may not show.';
-  const emptyText = hasBaseline ? `No change recorded. ${caveat}` : 'No earlier step to compare with.';
+/** The outgoing calls and the changes, each with a link to the line that made it. */
+export function ChangeList({ changes, moment, onMove }: PanelProps & { changes: Changes }) {
+  const { title, baseline, list, outgoing } = changes;
+  const caveat = moment.run.handler ? ' Writes to stores are under Calls.' : '';
+  const emptyText =
+    baseline.position === moment.position
+      ? 'No earlier step to compare with.'
+      : `No change recorded.${caveat}`;
+  const causeOf = (cause: Cause) => {
+    const text = describeCause(cause, changes, moment);
+    if (text === undefined) return null;
+    if (!cause.frame) return <i class="soft"> {text}</i>;
+    return (
+      <>
+        {' '}
+        <button type="button" class="stepper-cause" onClick={() => onMove(cause.position)}>
+          {text}
+        </button>
+      </>
+    );
+  };
   return (
     <section class="stepper-changes">
       <h3>{title}</h3>
       <ul class="stepper-scroll stepper-mono" aria-label="Changes" tabIndex={0} translate={false}>
-        {list.length === 0 && <li class="soft">{emptyText}</li>}
+        {list.length + outgoing.length === 0 && <li class="soft">{emptyText}</li>}
+        {outgoing.slice(0, maxChanges).map(({ text, cause }, index) => (
+          <li key={`call ${index}`}>
+            <b>called</b> {text}
+            {causeOf(cause)}
+          </li>
+        ))}
+        {outgoing.length > maxChanges && <li class="soft">… {outgoing.length - maxChanges} more</li>}
         {list.slice(0, maxChanges).map((change, index) => (
           <li key={index}>
             <b>{change.path}</b>: {changeText(change)}
+            {causeOf(change.cause)}
           </li>
         ))}
         {list.length > maxChanges && <li class="soft">… {list.length - maxChanges} more</li>}

@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Files } from '../../../domain/files.ts';
 import type { SourceLocation } from '../../../domain/report.ts';
-import type { Frame, Recording } from '../../../domain/steps/recording.ts';
+import type { Call, Frame, Recording } from '../../../domain/steps/recording.ts';
 import { Button } from '../../../figures/parts/button.tsx';
 import { Scrubber } from '../../../figures/parts/scrubber.tsx';
 import { useKeys } from '../../../figures/parts/use-keys.ts';
@@ -13,7 +13,7 @@ import { canRecordMore, indexRecording, momentAt, type Moment } from '../model/r
 import { HandlerPanel } from './handler-panel.tsx';
 import { ObjectDiagram } from './object-diagram.tsx';
 import { CallList, ChangeList, CodePanel, PrintedLines } from './panels.tsx';
-import { Variables } from './variables.tsx';
+import { Environment, Variables } from './variables.tsx';
 import './stepper.css';
 
 const buttons: readonly { label: string; move: Move }[] = [
@@ -40,9 +40,10 @@ const keys: Record<string, Move> = {
 function describeStep(moment: Moment): string {
   const { run, position, step, frame } = moment;
   const result = step.result === undefined ? '' : ` ${preview(moment, step.result).text}`;
-  if (step.kind !== 'line') return `${frame.name} ${step.kind}s${result}`;
+  if (step.kind === 'return' || step.kind === 'throw') return `${frame.name} ${step.kind}s${result}`;
   if (run.isStopped && position === run.steps.length - 1)
     return `stopped at line ${frame.line}, still in ${frame.name}`;
+  if (step.kind !== 'line') return `${frame.name} ${step.kind}s in line ${frame.line}`;
   return `line ${frame.line} is about to run, in ${frame.name}`;
 }
 
@@ -55,10 +56,12 @@ interface StepperProps {
   /** Records it again, around the call with this number. */
   onRecord: (call: number) => void;
   onEdit: (location: SourceLocation) => void;
+  /** Reports the call that is shown, whenever that changes. */
+  onCall?: (call: Call) => void;
 }
 
 /** A recorded test or handler, one step at a time. */
-export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: StepperProps) {
+export function Stepper({ recording, files, requestedCall, onRecord, onEdit, onCall }: StepperProps) {
   const run = useMemo(() => indexRecording(recording), [recording]);
   const position = useSignal(run.openAt);
   const moment = useMemo(() => momentAt(run, position.value), [run, position.value]);
@@ -83,7 +86,9 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
   const { file, line } = frame;
   const { skipped } = moment.step;
   const gap = skipped ? `, after ${skipped} left out` : '';
-  const callNumber = run.calls[moment.step.call]?.number ?? 0;
+  const call = run.calls[moment.step.call];
+  useLayoutEffect(() => call && onCall?.(call), [call]);
+  const callNumber = call?.number ?? 0;
   const status = `Step ${moment.position + 1} of ${run.steps.length}${gap}: ${describeStep(moment)}`;
   // The buttons are never disabled: a disabled button would lose the focus.
   return (
@@ -114,16 +119,17 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
         </p>
       )}
       <div class="stepper-panels">
-        <CodePanel
-          moment={moment}
-          onMove={moveTo}
-          frame={frame}
-          text={files[file] ?? ''}
-          onEdit={() => onEdit({ file, line, column: 1 })}
-        />
-        {run.labels.size > 0 && <ObjectDiagram moment={moment} changes={changes} onMove={moveTo} />}
+        <div class="stepper-source">
+          <CodePanel
+            moment={moment}
+            onMove={moveTo}
+            frame={frame}
+            text={files[file] ?? ''}
+            onEdit={() => onEdit({ file, line, column: 1 })}
+          />
+          <ChangeList changes={changes} moment={moment} onMove={moveTo} />
+        </div>
         <div class="stepper-state">
-          <ChangeList changes={changes} isHandler={run.handler !== undefined} />
           <Variables moment={moment} changes={changes} selected={frame} onSelect={setClickedFrame} />
         </div>
         <div class="stepper-test">
@@ -132,8 +138,10 @@ export function Stepper({ recording, files, requestedCall, onRecord, onEdit }: S
           ) : (
             <CallList onRecord={onRecord} moment={moment} onMove={moveTo} />
           )}
+          <Environment moment={moment} changes={changes} />
           <PrintedLines moment={moment} />
         </div>
+        {run.labels.size > 0 && <ObjectDiagram moment={moment} changes={changes} onMove={moveTo} />}
       </div>
       <p class="stepper-keys soft">
         Left and right arrow keys: by line; with Shift, by call. Up and down: over functions. Click a line to

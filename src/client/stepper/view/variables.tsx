@@ -22,12 +22,35 @@ interface VariablesProps extends Pick<Tree, 'moment' | 'changes'> {
   onSelect: (frame: Frame) => void;
 }
 
-/** The call stack, innermost first, with each function's variables, and then the fields of `this`. */
-export function Variables({ moment, changes, selected, onSelect }: VariablesProps) {
+function useTree(moment: Moment, changes: Changes): Tree {
   const [expanded, setAllExpanded] = useState<Tree['expanded']>(new Map());
   const setExpanded: Tree['setExpanded'] = (path, isExpanded) =>
     setAllExpanded(new Map(expanded).set(path, isExpanded));
-  const tree = { moment, changes, expanded, setExpanded };
+  return { moment, changes, expanded, setExpanded };
+}
+
+/** The state around the code: the clock, a store, or a node's timers and disk. */
+export function Environment({ moment, changes }: Pick<Tree, 'moment' | 'changes'>) {
+  const tree = useTree(moment, changes);
+  const { environment, call } = moment.step;
+  if (!environment) return null;
+  return (
+    <section class="stepper-environment">
+      <h3>
+        Environment <span>{moment.run.calls[call]?.node}</span>
+      </h3>
+      <ul class="stepper-scroll stepper-mono" aria-label="Environment" tabIndex={0} translate={false}>
+        {environment.map((entry, index) => (
+          <Row key={index} tree={tree} entry={entry} path={keyText(entry[0])} opensIfSmall />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** The call stack, innermost first, with each function's variables, and then the fields of `this`. */
+export function Variables({ moment, changes, selected, onSelect }: VariablesProps) {
+  const tree = useTree(moment, changes);
   const { stack, result, kind, omittedFrames = 0 } = moment.step;
   const receiver = stack.flatMap(({ variables }) => variables).findLast(isReceiver);
   const receiverRef = refOf(receiver?.[1]);

@@ -43,6 +43,7 @@ interface Headline {
   headline: string;
   /** Whether it fails to say which value is wrong. */
   lacksSubject: boolean;
+  failedCall: string | undefined;
 }
 
 /** A failed assertion as a sentence, with its values in backticks. Undefined for any other error. */
@@ -58,7 +59,11 @@ export function headlineOf(error: Assertion): Headline | undefined {
       const headline = wording.python
         ? describePythonClaim(wording.python, subject, to !== 'to', claim, shown, error)
         : describeJavaScriptClaim(subject, to !== 'to', claim, shown, actual);
-      return { headline, lacksSubject: !claim.startsWith('throw') && lacksSubject(subject) };
+      return {
+        headline,
+        lacksSubject: !claim.startsWith('throw') && lacksSubject(subject),
+        failedCall: subject.call,
+      };
     }
     const behind = subject.call === undefined && !subject.occasion && callBehind(expected, actual, story);
     const difference = behind ? behind.difference : firstDifference(expected, actual, equality);
@@ -67,11 +72,12 @@ export function headlineOf(error: Assertion): Headline | undefined {
       return {
         headline: describeDifference(about, difference),
         lacksSubject: lacksSubject(about, difference),
+        failedCall: about.call,
       };
     }
     const wanted = equality === 'same' ? 'the same object' : 'the expected value';
     const headline = shouldBe(subject, [], `${wanted}, not another that looks the same`);
-    return { headline, lacksSubject: lacksSubject(subject) };
+    return { headline, lacksSubject: lacksSubject(subject), failedCall: subject.call };
   } catch {
     return undefined; // A hostile value, such as a Proxy that throws: keep the original message.
   }

@@ -4,7 +4,7 @@ import { wording } from '../../../kit/wording.ts';
 import { readTraceback } from '../../verdict/traceback.ts';
 import { headlineOf } from './failure-headline.ts';
 import { outlineLabel } from './failure-subject.ts';
-import { growthAdvice } from './unbounded-growth.ts';
+import { explainGrowth } from './unbounded-growth.ts';
 
 /** A thrown value after Vitest's `processError`, with the kit's `story`, `why` and `headline`. */
 interface ProcessedError {
@@ -17,6 +17,8 @@ interface ProcessedError {
   why?: unknown;
   headline?: unknown;
   lacksSubject?: unknown;
+  failedCall?: unknown;
+  isShrinking?: unknown;
   rootCause?: unknown;
   shareOfRuns?: unknown;
   rerunSeed?: unknown;
@@ -61,10 +63,10 @@ export function toFailure(thrown: unknown, sources: Readonly<Record<string, stri
     isInCodeUnderTest(location);
   const explained = wording.python ? text : (reworded[kind]?.(text) ?? text);
   const traceback = readTraceback(error.traceback);
-  const advice = growthAdvice(asString(name), asString(message));
+  const growth = explainGrowth(asString(name), asString(message));
   // A suite's assertion can fail inside a callback, with the learner's code on the stack.
   const isOwnError = isInCodeUnderTest(location) && (kind !== 'assertion' || error.raisedText !== undefined);
-  const isCrash = why !== undefined && (isOwnError || advice !== undefined);
+  const isCrash = why !== undefined && (isOwnError || growth !== undefined);
   return {
     kind,
     message: clip(isThrown ? `Your code threw ${asString(name) ?? 'Error'}: ${explained}` : explained),
@@ -73,7 +75,9 @@ export function toFailure(thrown: unknown, sources: Readonly<Record<string, stri
     ...textField('received', actual),
     ...textField('why', why),
     ...(isCrash && { isCrash }),
-    ...(advice !== undefined && { advice }),
+    ...growth,
+    ...(error.isShrinking === true && { isShrinking: true }),
+    ...textField('failedCall', described?.failedCall),
     ...(location && { location }),
     ...(traceback && { traceback }),
     ...(rootCause === true && { rootCause }),
@@ -123,7 +127,7 @@ const toText = (value: unknown): string | undefined =>
 const numberField = (key: 'shareOfRuns' | 'rerunSeed', value: unknown): Partial<Failure> =>
   Number.isFinite(value) ? { [key]: value } : {};
 
-function textField(key: 'expected' | 'received' | 'why', value: unknown): Partial<Failure> {
+function textField(key: 'expected' | 'received' | 'why' | 'failedCall', value: unknown): Partial<Failure> {
   const text = value === undefined ? undefined : toText(value);
   return text === undefined ? {} : { [key]: clip(wording.python ? text : stripAnsi(text)) };
 }

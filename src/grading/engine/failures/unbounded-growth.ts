@@ -1,11 +1,15 @@
 /** Explains the errors with which V8, SpiderMonkey, JavaScriptCore and Python report that something grew without end. */
+import type { Failure } from '../../../domain/report.ts';
 
 const loopCauses =
   'The usual cause is a loop that never ends: it follows links that form a cycle, or its end condition is missing or never met.';
 
+const stackOverflow =
+  /RangeError: Maximum call stack size exceeded|InternalError: too much recursion|^RecursionError:/;
+
 const explanations: readonly [error: RegExp, advice: string][] = [
   [
-    /RangeError: Maximum call stack size exceeded|InternalError: too much recursion|^RecursionError:/,
+    stackOverflow,
     'The call stack grew until it overflowed. The usual cause is recursion that never ends: it follows links that form a cycle, or its base case is missing or never reached.',
   ],
   [
@@ -29,10 +33,13 @@ const explanations: readonly [error: RegExp, advice: string][] = [
  * What grew, and its usual cause. Undefined for any other error. The error may also be quoted in the `message` of an
  * assertion that has caught it.
  */
-export function growthAdvice(name = '', message = ''): string | undefined {
+export function explainGrowth(
+  name = '',
+  message = '',
+): Pick<Failure, 'advice' | 'isDataOverflow'> | undefined {
   const line = `${name}: ${message}`;
-  return explanations.find(([error]) => error.test(line))?.[1];
+  const explanation = explanations.find(([error]) => error.test(line));
+  if (!explanation) return undefined;
+  const [error, advice] = explanation;
+  return error === stackOverflow ? { advice } : { advice, isDataOverflow: true };
 }
-
-/** Whether `advice` is about data that grew too large, as opposed to the call stack. */
-export const isAboutGrowingData = (advice = ''): boolean => advice.endsWith(loopCauses);

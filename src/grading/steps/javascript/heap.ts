@@ -1,4 +1,4 @@
-import type { Entry, ObjectState, Value } from '../../../domain/steps/recording.ts';
+import { isItem, type Entry, type ObjectState, type Value } from '../../../domain/steps/recording.ts';
 import { truncate } from '../../../domain/text.ts';
 import { snapshotLimits } from '../language.ts';
 import { inspect, itemOf, type Contents, type Member } from './inspect.ts';
@@ -37,8 +37,8 @@ export class Heap {
   /** The state of the added objects, and of those that they lead to. */
   read(): Record<number, ObjectState> {
     const objects: Record<number, ObjectState> = {};
-    for (const [object, { kind, name, members, size }] of this.#found) {
-      const further = kind === 'array' ? this.#furtherItems(object as object, size) : [];
+    for (const [object, { kind, name, members, size, fieldCount = 0 }] of this.#found) {
+      const further = kind === 'array' ? this.#furtherItems(object as object, size - fieldCount) : [];
       const entries = [...members, ...further].map((member) => this.#entryOf(member));
       objects[refOf(object as object)] = { kind, name, entries, omitted: size - entries.length || undefined };
     }
@@ -64,11 +64,12 @@ const summaryLimits = { depth: 3, members: 8 };
 export function summarise(value: unknown, depth = 0): string {
   const contents = inspect(value);
   if (typeof contents === 'string') return contents;
+  if (contents.summary !== undefined) return contents.summary;
   if (depth === summaryLimits.depth) return enclose(contents, '…');
   const parts = contents.members.slice(0, summaryLimits.members).map(([key, member]) => {
     const text = summarise(member, depth + 1);
     if (typeof key !== 'string') return `${summarise(key.value, depth + 1)} => ${text}`;
-    return contents.kind === 'array' || key === '' ? text : `${key}: ${text}`;
+    return isItem(contents, key) ? text : `${key}: ${text}`;
   });
   if (contents.size > parts.length) parts.push('…');
   return truncate(enclose(contents, parts.join(', ')), snapshotLimits.text);

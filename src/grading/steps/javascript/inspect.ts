@@ -4,9 +4,10 @@ import { truncate } from '../../../domain/text.ts';
 import { printJavaScript } from '../../../kit/print.ts';
 import { privateFieldsOf } from '../../../kit/sim/node-fields.ts';
 import { nodeDisks } from '../../../kit/step-hooks.ts';
-import { tracerName } from '../job.ts';
+import { tracerName, withoutInstrumentation } from '../job.ts';
 import { snapshotLimits } from '../language.ts';
 import { guarded } from './guard.ts';
+import { headersIn, readMessage } from './http.ts';
 import { fulfilmentOf } from './promises.ts';
 
 const { get, getOwnPropertyDescriptor, getPrototypeOf, ownKeys } = Reflect;
@@ -21,6 +22,10 @@ export type Member = [key: string | { value: unknown }, value: unknown];
 export interface Contents extends Pick<ObjectState, 'kind' | 'name'> {
   members: Member[];
   size: number;
+  /** How many of a collection's members are fields of its subclass. */
+  fieldCount?: number;
+  /** Its text on one line, if that is not a list of its members. */
+  summary?: string;
 }
 
 /** The objects that are shown only by a name, such as the clients of a design's stores. */
@@ -78,7 +83,7 @@ function authorOf(callable: object): Author {
 function inspectObject(object: object): Contents | string {
   if (typeof object === 'function') return `function ${nameOf(object)}`.trim();
   if (object === globalThis) return 'globalThis';
-  if (object instanceof Error) return errorText(object);
+  if (object instanceof Error) return inspectError(object);
   const fulfilment = object instanceof Promise && fulfilmentOf(object);
   if (fulfilment) return { kind: 'object', name: 'Promise', members: [['value', fulfilment.value]], size: 1 };
   const disk = nodeDisks.get(object);
@@ -87,9 +92,8 @@ function inspectObject(object: object): Contents | string {
   const name = nameOf(constructor);
   const isLearners = constructor !== undefined && authorOf(constructor) === 'learner';
   const collection = collectionOf(object, name);
-  if (collection)
-    return isLearners && collection.kind === 'map' ? withFields(collection, object) : collection;
-  if (constructor && !isLearners) return opaqueText(object, name);
+  if (collection) return isLearners ? withFields(collection, object) : collection;
+  if (constructor && !isLearners) return httpContents(object) ?? opaqueText(object, name);
   const contents = withFields({ kind: 'object', name, members: [], size: 0 }, object);
   return isLearners ? contents : withoutInternals(contents);
 }
@@ -120,7 +124,7 @@ function firstOf<T>(items: Iterable<T>): T[] {
 
 /** Adds an object's fields, private ones too, but not its getters. */
 function withFields({ kind, name, members, size }: Contents, object: object): Contents {
-  const keys = ownKeys(object);
+  const keys = ownKeys(object).filter((key) => kind !== 'array' || !/^(?:\d+|length)$/.test(String(key)));
   const unread = keys.splice(snapshotLimits.entries);
   const fields: Member[] = [];
   for (const key of keys) {
@@ -129,7 +133,8 @@ function withFields({ kind, name, members, size }: Contents, object: object): Co
       fields.push([truncate(String(key), snapshotLimits.text), property.value]);
   }
   fields.push(...privateFieldsOf(object));
-  return { kind, name, members: [...fields, ...members], size: size + fields.length + unread.length };
+  const fieldCount = fields.length + unread.length;
+  return { kind, name, members: [...fields, ...members], size: size + fieldCount, fieldCount };
 }
 
 /** An object that consists mostly of the test's functions is a test double or a node's env. It shows only settings and storage. */
@@ -146,6 +151,23 @@ function withoutInternals(contents: Contents): Contents | string {
 /** Hardening has turned their prototypes' `constructor` into a getter. */
 const errorClasses = [RangeError, TypeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
 
+/** An error is text, unless the learner's class gives it fields. */
+function inspectError(error: Error): Contents | string {
+  const summary = errorText(error);
+  const constructor = classOf(error);
+  if (!constructor || authorOf(constructor) !== 'learner') return summary;
+  const all = withFields({ kind: 'object', name: nameOf(constructor), members: [], size: 0 }, error);
+  const fields = all.members.filter(([key]) => !builtInErrorFields.has(key));
+  if (fields.length === 0) return summary;
+  const members: Member[] = [...fields, ['message', ownValue(error, 'message') ?? '']];
+  return { ...all, members, size: members.length, summary };
+}
+
+/** Those of V8, SpiderMonkey and JavaScriptCore. */
+const builtInErrorFields = new Set<unknown>(
+  'name message stack fileName lineNumber columnNumber line column sourceURL'.split(' '),
+);
+
 function errorText(error: Error): string {
   const ownClass = classOf(error);
   // Bundling has shortened the names of the simulator's classes.
@@ -155,8 +177,19 @@ function errorText(error: Error): string {
   const name = typeof ownName === 'string' ? ownName : nameOf(constructor);
   const message = ownValue(error, 'message');
   const text = typeof message === 'string' && message !== '' ? `${name}: ${message}` : name;
-  // V8 quotes the instrumented code in some messages.
-  return truncate(text.replaceAll(/__frame\.\w+\(\.\.\.\)/g, '(intermediate value)'), snapshotLimits.text);
+  return truncate(withoutInstrumentation(text), snapshotLimits.text);
+}
+
+function httpContents(object: object): Contents | undefined {
+  const name = ownValue(getPrototypeOf(object) as object, Symbol.toStringTag);
+  if (name === 'Headers') {
+    const headers = headersIn(object);
+    const members = firstOf(headers).map(([key, value]): Member => [{ value: key }, value]);
+    return { kind: 'map', name, members, size: headers.length };
+  }
+  if (name !== 'Request' && name !== 'Response') return undefined;
+  const message = readMessage(object, name);
+  return { kind: 'object', name, ...message, size: message.members.length };
 }
 
 /** The properties that sum up an instance of a built-in class. */
@@ -164,8 +197,6 @@ const summaries = new Map([
   ['ArrayBuffer', ['byteLength']],
   ['DataView', ['byteLength']],
   ['RegExp', ['source']],
-  ['Request', ['method', 'url']],
-  ['Response', ['status']],
   ['URL', ['href']],
 ]);
 
@@ -179,7 +210,6 @@ function opaqueText(object: object, name: string): string {
   if (!keys) return `${name} {…}`;
   const prototype = getPrototypeOf(object) as object;
   const parts = keys.map((key) => String(get(prototype, key, object)));
-  const location = name === 'Response' && (get(prototype, 'headers', object) as Headers).get('location');
-  const text = parts.join(' ') + (location ? `, Location: ${location}` : '');
+  const text = parts.join(' ');
   return `${name}(${truncate(text, snapshotLimits.text)})`;
 }

@@ -76,9 +76,9 @@ it('shows the variables in scope at each line', async () => {
   const { steps } = await trace(source, 1);
   expect(steps.map(({ stack: [frame] }) => `${frame?.line}: ${frame?.variables.join(' ')}`)).toEqual([
     '3: a,1 total,5',
-    '3: a,1 total,5',
     '4: b,2 total,5',
     '5: a,3 b,2 total,5',
+    '3: a,1 b,2 total,8',
     '7: a,1 total,8',
   ]);
 });
@@ -101,7 +101,9 @@ it.each([
   ['[new Date(0), new Date(NaN), /a/]', '[Date 1970-01-01T00:00:00.000Z, Invalid Date, RegExp(a)]'],
   ['[new RangeError("no"), Promise.resolve(), main]', '[RangeError: no, Promise {…}, function main]'],
   ['[Uint8Array.of(7), new Map([[{}, new Set([1])]])]', '[[7], Map { {} => Set { 1 } }]'],
-  ['Response.redirect("https://a.test/")', 'Response(302, Location: https://a.test/)'],
+  ['Response.redirect("https://a.test/")', 'Response(302, location: https://a.test/)'],
+  ['new (class Tags extends Set { limit = 2 })([1])', 'Tags { limit: 2, 1 }'],
+  ['(class Row extends Array { id = 7 }).of(1)', '[id: 7, 1]'],
   ['new (class Box { #a = 1; b = 2 })', 'Box { b: 2, #a: 1 }'],
 ])('prints %s', async (code, text) => {
   expect((await trace(`export const main = () => ${code};`)).outcomes).toEqual([text]);

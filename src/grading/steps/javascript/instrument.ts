@@ -1,4 +1,4 @@
-import { parse, type AnyNode, type Pattern } from 'acorn';
+import { parse, type AnyNode, type LabeledStatement, type Pattern } from 'acorn';
 import MagicString from 'magic-string';
 import type { Declaration } from '../../../domain/steps/recording.ts';
 import { tracerName, tracerPackage } from '../job.ts';
@@ -11,11 +11,11 @@ import {
   isComputedField,
   isFunction,
   isPromiseCallback,
-  lastFieldOf,
+  endsWithFields,
+  isLoop,
   isGenerated,
   mentionsIn,
   nameOf,
-  namesIn,
   originOf,
   variablesOf,
 } from './syntax.ts';
@@ -26,8 +26,10 @@ interface Context {
   /** Absent outside a function's body, where there are no steps. */
   owner?: FunctionNode | undefined;
   className?: string | undefined;
-  /** In a class without a constructor, the field with which the construction ends. */
-  lastField?: AnyNode | undefined;
+  /** The function's loops around the node, innermost last. */
+  loops: AnyNode[];
+  /** The labelled statements around it. */
+  labelled: LabeledStatement[];
   hasThis: boolean;
   locals: Variable[];
   /** The variables of the enclosing functions. */
@@ -76,6 +78,8 @@ function addSteps(code: string, program: AnyNode, file: string, showsState: bool
       if (isFunction(node)) output.appendLeft(node.body.start, prologue(node, parent, inside, file));
       if (isFunction(node)) renameRedeclared(node, output);
       visitChildren(node, inside);
+      if (node.type === 'ClassBody' && endsWithFields(node))
+        output.appendLeft(node.end - 1, closingField(node, around, file));
       if (isFunction(parent) && node.type === 'BlockStatement')
         output.appendLeft(node.end - 1, `;__frame.end(${node.loc?.end.line},${readers(node.end, inside)})`);
       if (isFunction(node)) output.appendLeft(node.end, epilogue);
@@ -85,6 +89,8 @@ function addSteps(code: string, program: AnyNode, file: string, showsState: bool
   const settings = { showsState, hasOwnPromiseMethod: definesPromiseMethod(program) };
   visitChildren(program, {
     ...settings,
+    loops: [],
+    labelled: [],
     hasThis: false,
     locals: [],
     captured: [],
@@ -105,15 +111,20 @@ function renameRedeclared(node: FunctionNode, output: MagicString): void {
 function contextIn(node: AnyNode, parent: AnyNode, around: Context): Context {
   const variables = variablesOf(node);
   if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
-    return { ...around, className: nameOf(node, parent), lastField: lastFieldOf(node.body) };
-  if (!isFunction(node)) return { ...around, locals: [...around.locals, ...variables] };
+    return { ...around, className: nameOf(node, parent) };
+  if (node.type === 'LabeledStatement') return { ...around, labelled: [...around.labelled, node] };
+  if (!isFunction(node)) {
+    const loops = isLoop(node) ? [...around.loops, node] : around.loops;
+    const owner = loops.length === 0 ? around.owner : undefined;
+    return { ...around, loops, locals: [...around.locals, ...variables.map((each) => ({ ...each, owner }))] };
+  }
   const mentions = new Set(mentionsIn(node));
   return {
     ...around,
-    lastField: undefined,
+    loops: [],
     owner: node,
     hasThis: parent.type === 'MethodDefinition' || mentions.has('this'),
-    locals: variables,
+    locals: variables.map((each) => ({ ...each, owner: node })),
     captured: [...around.captured, ...around.locals],
     globals: around.globals.filter(
       ({ name, mayChange }) => mentions.has(name) || (around.showsState && mayChange),
@@ -133,11 +144,15 @@ function readers(position: number, { hasThis, locals, captured, globals }: Conte
   for (const [scope, variables] of scopes) {
     // A later variable shadows an earlier one, and an inner scope an outer one.
     const visible = new Map(variables.map((variable) => [variable.name, variable]));
-    for (const { name, from, declaration } of visible.values()) {
+    for (const { name, from, declaration, owner } of visible.values()) {
       const isShadowed = !names.delete(name);
       const hasValue = scope === 'local' ? from <= position : from < Infinity;
+      // A parameter's default value is evaluated before the frame exists.
+      const ownerId = owner && position >= owner.body.start ? `__id${owner.start}` : '';
       if (hasValue && !isShadowed)
-        fields.push(`['${name}',()=>${name},'${scope}',${declaration.start},${declaration.loc?.start.line}]`);
+        fields.push(
+          `['${name}',()=>${name},'${scope}',${declaration.start},${declaration.loc?.start.line},${ownerId}]`,
+        );
     }
   }
   return `__frame.isRecorded&&(()=>[${fields.join()}])`;
@@ -158,19 +173,30 @@ function prologue(node: FunctionNode, parent: AnyNode, { className }: Context, f
   const receiver = isArrow || kind === 'constructor' ? 'void 0' : 'this';
   const texts = isArrow ? node.params.map(argumentOf).join() : '...__frame.print(arguments)';
   const describe = `if(__frame.needsText)__frame.describe(${receiver},[${texts}]);`;
-  return `{${entryAt(node, name, file, kind)}${describe}try`;
+  return `{${entryAt(node, name, file, kind)}const __id${node.start}=__frame.id;${describe}try`;
 }
 
 const epilogue = 'catch(error){__frame.fail(error);throw error}finally{__frame.leave()}}';
 
+const fieldContext: Context = {
+  hasThis: true,
+  locals: [],
+  captured: [],
+  globals: [],
+  loops: [],
+  labelled: [],
+};
+
+/** An invisible last field, which ends the construction of a class that has no constructor. */
+function closingField(body: AnyNode, { className = 'anonymous' }: Context, file: string): string {
+  const end = `__frame.end(${body.loc?.end.line},${readers(body.end, fieldContext)})`;
+  return `;#__end=(()=>{${entryAt(body, className, file, 'constructor')}try{${end}}${epilogue})();`;
+}
+
 /** Runs a field's initialiser in a frame of its own, as a part of the constructor's call. */
-function fieldWrapper(
-  field: AnyNode,
-  { className = 'anonymous', lastField }: Context,
-  file: string,
-): Wrapper {
-  const entry = entryAt(field, className, file, field === lastField ? 'constructor' : 'field');
-  const step = stepAt(field, { hasThis: true, locals: [], captured: [], globals: [] });
+function fieldWrapper(field: AnyNode, { className = 'anonymous' }: Context, file: string): Wrapper {
+  const entry = entryAt(field, className, file, 'field');
+  const step = stepAt(field, fieldContext);
   return [
     `(()=>{${entry}if(__frame.needsText)__frame.describe(void 0,[]);try{${step};return(`,
     `)}${epilogue})()`,
@@ -196,6 +222,7 @@ function wrappersOf(node: AnyNode, parent: AnyNode, context: Context): Wrapper[]
   const wrappers = [
     controlWrapper(node, parent, context),
     statementWrapper(node, parent, context),
+    continueWrapper(node, context),
     operandWrapper(node, parent, context),
     resumeWrapper(node),
   ];
@@ -207,24 +234,33 @@ function controlWrapper(node: AnyNode, parent: AnyNode, context: Context): Wrapp
   if (parent.type === 'IfStatement') return node === parent.test ? undefined : ['{', '}'];
   if (isFunction(parent) && parent.expression && node === parent.body)
     return [`{${stepAt(node, context)};return __frame.result(`, `${originArgument(node)})}`];
-  if (!/^(?:For|While|DoWhile)/.test(parent.type)) return undefined;
-  // The step comes before the loop's header changes a variable, or else hides that variable.
+  if (!isLoop(parent)) return undefined;
+  // The step comes before the loop's header changes a variable.
   const header = ('update' in parent && parent.update) || ('test' in parent && parent.test);
   if (node === header) return [`${stepAt(node, context)},`, ''];
   if (!('body' in parent) || node !== parent.body) return undefined;
   if (header) return ['{', '}'];
-  const assigned = loopVariablesOf(parent).map((name) => ({ name, from: Infinity, declaration: parent }));
-  return [`{${stepAt(parent, { ...context, locals: [...context.locals, ...assigned] }, node.start)};`, '}'];
+  const step = stepAt(parent, context, node.start);
+  if (!isIteration(parent)) return [`{${step};`, '}'];
+  const flag = continuesFlag(parent);
+  return [`{let ${flag}=false;try{`, `;${flag}=true}finally{if(${flag})${step}}}`];
 }
 
-function loopVariablesOf(loop: AnyNode): string[] {
-  if (loop.type !== 'ForOfStatement' && loop.type !== 'ForInStatement') return [];
-  return namesIn(loop.left.type === 'VariableDeclaration' ? loop.left.declarations[0]?.id : loop.left);
+const isIteration = ({ type }: AnyNode): boolean => type === 'ForOfStatement' || type === 'ForInStatement';
+
+/** The variable that says whether such a loop goes on to its next item, so that its header needs a step. */
+const continuesFlag = (loop: AnyNode): string => `__continues${loop.start}`;
+
+function continueWrapper(node: AnyNode, { loops, labelled }: Context): Wrapper | undefined {
+  if (node.type !== 'ContinueStatement') return undefined;
+  const target = labelled.findLast(({ label }) => label.name === node.label?.name);
+  const loop = target ? loops.find(({ start }) => start > target.start) : loops.at(-1);
+  return loop && isIteration(loop) ? [`{${continuesFlag(loop)}=true;`, '}'] : undefined;
 }
 
 /** The statements that do something themselves, before any of their parts has a step. */
 const steppedStatement =
-  /^(?:Expression|Return|Throw|Break|Continue|If|Switch|Labeled|For|ForIn|ForOf)Statement$/;
+  /^(?:Expression|Return|Throw|Break|Continue|If|Switch|Labeled|For|ForIn|ForOf)Statement$|^ClassDeclaration$/;
 
 function statementWrapper(node: AnyNode, parent: AnyNode, context: Context): Wrapper | undefined {
   // A label must directly precede its loop.

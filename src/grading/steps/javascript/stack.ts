@@ -3,7 +3,14 @@ import type { Declaration, Entry, Frame } from '../../../domain/steps/recording.
 import { snapshotLimits, type Snapshot } from '../language.ts';
 import type { Heap } from './heap.ts';
 
-type Reader = [name: string, read: () => unknown, scope: Declaration['scope'], offset: number, line: number];
+type Reader = [
+  name: string,
+  read: () => unknown,
+  scope: Declaration['scope'],
+  offset: number,
+  line: number,
+  owner?: number,
+];
 
 /** Returns a reader for each variable in scope. It is false in a call that is not recorded. */
 export type Scope = (() => Reader[]) | false;
@@ -30,10 +37,10 @@ function readFrame(place: Place, heap: Heap): Frame {
   const { scope: readers, origin: _, ...frame } = place;
   const variables: Entry[] = [];
   const declarations: Declaration[] = [];
-  for (const [name, read, scope, offset, line] of readers ? readers() : []) {
+  for (const [name, read, scope, offset, line, owner] of readers ? readers() : []) {
     try {
       variables.push([name, heap.add(read())]);
-      declarations.push({ scope, offset, line });
+      declarations.push({ scope, offset, line, owner });
     } catch {
       // It is not initialised yet, like `this` before `super()`.
     }

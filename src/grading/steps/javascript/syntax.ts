@@ -11,6 +11,8 @@ export interface Variable {
   declaration: AnyNode;
   /** Set if it is not `const`, or holds a new object. */
   mayChange?: boolean;
+  /** The function whose invocation holds it, unless a loop creates it anew in each iteration. */
+  owner?: FunctionNode | undefined;
 }
 
 export const isFunction = (node: AnyNode): node is FunctionNode => 'params' in node;
@@ -25,7 +27,7 @@ export function childrenOf(node: AnyNode): AnyNode[] {
 }
 
 /** The names that a pattern binds. */
-export function namesIn(pattern: Pattern | null | undefined): string[] {
+function namesIn(pattern: Pattern | null | undefined): string[] {
   if (pattern?.type === 'Identifier') return [pattern.name];
   if (pattern?.type === 'AssignmentPattern') return namesIn(pattern.left);
   if (pattern?.type === 'RestElement') return namesIn(pattern.argument);
@@ -57,7 +59,7 @@ const neverShown = Infinity;
 function declaredBy(node: AnyNode): Variable[] {
   if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration')
     return namesIn(node.id).map((name) => ({ name, from: neverShown, declaration: node }));
-  if (node.type === 'SwitchCase') return node.consequent.flatMap(declaredBy);
+  if (node.type === 'SwitchCase') return node.consequent.filter((child) => !isVar(child)).flatMap(declaredBy);
   if (node.type !== 'VariableDeclaration') return [];
   return node.declarations.flatMap(({ id, init, end }) => {
     const isDefaultExport = keyName(id) === '__default';
@@ -68,9 +70,13 @@ function declaredBy(node: AnyNode): Variable[] {
   });
 }
 
+const isVar = (node: AnyNode): boolean => node.type === 'VariableDeclaration' && node.kind === 'var';
+
+export const isLoop = ({ type }: AnyNode): boolean => /^(?:For|While|DoWhile)/.test(type);
+
 function hoistedIn(node: AnyNode): Variable[] {
   if (isFunction(node) || node.type === 'StaticBlock') return [];
-  if (node.type === 'VariableDeclaration' && node.kind === 'var') return declaredBy(node);
+  if (isVar(node)) return declaredBy(node).map((variable) => ({ ...variable, from: 0 }));
   return childrenOf(node).flatMap(hoistedIn);
 }
 
@@ -81,7 +87,8 @@ const parameters = (pattern: Pattern | null | undefined): Variable[] =>
 export function variablesOf(node: AnyNode): Variable[] {
   if (isFunction(node)) return [...node.params.flatMap(parameters), ...hoistedIn(node.body)];
   if (node.type === 'CatchClause') return parameters(node.param);
-  return childrenOf(node).flatMap(declaredBy);
+  const children = childrenOf(node).filter((child) => node.type === 'Program' || !isVar(child));
+  return children.flatMap(declaredBy);
 }
 
 /** The functions in a function's body whose name a `var` or another function declares too. A block allows neither. */
@@ -127,10 +134,10 @@ export function isComputedField(node: AnyNode): node is PropertyDefinition {
   );
 }
 
-/** The last such field of a class, unless a constructor follows it. */
-export function lastFieldOf({ body }: ClassBody): AnyNode | undefined {
+/** Whether a class has such a field, and no constructor to end the construction. */
+export function endsWithFields({ body }: ClassBody): boolean {
   const hasConstructor = body.some((member) => 'kind' in member && member.kind === 'constructor');
-  return hasConstructor ? undefined : body.findLast(isComputedField);
+  return !hasConstructor && body.some(isComputedField);
 }
 
 /** Whether a node is an argument of `then`, `catch` or `finally`. */

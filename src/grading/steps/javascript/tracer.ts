@@ -105,7 +105,7 @@ class TracedFrame {
     this.#origin = top?.isRecorded ? top.#place() : continued?.origin;
     this.needsText = call?.isRecorded === true;
     if (top?.isRecorded) top.#callee = this;
-    this.resume(undefined);
+    this.#enterStack();
   }
 
   print(args: Iterable<unknown>): string[] {
@@ -122,7 +122,7 @@ class TracedFrame {
   /** A line is about to run. */
   step(line: number, scope: Scope): void {
     // A rejected `await` continues without `resume`.
-    this.resume(undefined);
+    this.#enterStack();
     this.#line = line;
     this.#scope = scope;
     this.#callee = undefined;
@@ -164,13 +164,13 @@ class TracedFrame {
   }
 
   leave(): void {
-    this.resume(undefined);
+    this.#enterStack();
     const call = this.#ownCall;
     if (this.#kind === 'field' && this.#exit === 'return') {
       if (call) construction = { name: this.#name, call };
       // The next part of the construction follows without a wait.
       if (call) turns.delete(call);
-      return this.pause(undefined);
+      return this.#exitStack();
     }
     this.#report(this.#exit, call !== undefined && call === this.#call);
     const hasOutcome = call?.isRecorded && (this.#kind !== 'constructor' || this.#exit === 'throw');
@@ -179,14 +179,22 @@ class TracedFrame {
       if (call && isPromise(this.#result)) promised.set(call, this.#result);
       complete(this.#completion, this.#result);
     }
-    this.pause(undefined);
+    this.#exitStack();
   }
 
+  /** The function is about to be suspended by `await` or `yield`. */
   pause<T>(value: T): T {
-    if (this.#isRunning) top = this.#caller;
-    this.#isRunning = false;
+    if (this.#isRunning) this.#report('pause', false);
+    this.#exitStack();
     this.#operand = value;
     return value;
+  }
+
+  #exitStack(): void {
+    if (!this.#isRunning) return;
+    this.#isRunning = false;
+    top = this.#caller;
+    if (!top) this.#call?.setRunning?.(false);
   }
 
   /** Resumes with the result of an `await`. */
@@ -196,17 +204,23 @@ class TracedFrame {
   }
 
   resume<T>(value: T): T {
+    this.#enterStack();
+    this.#report('resume', false);
+    return value;
+  }
+
+  #enterStack(): void {
     if (!this.#isRunning) {
       this.#isRunning = true;
       this.#caller = top;
       this.#depth = top ? top.#depth + 1 : 0;
       if (top) this.#call = top.#call;
       else turn += 1;
+      if (!top) this.#call?.setRunning?.(true);
       this.isRecorded = this.#call?.isRecorded === true;
     }
     // oxlint-disable-next-line no-this-alias -- this also drops the frames that a stack overflow kept from leaving
     top = this;
-    return value;
   }
 
   /** Wraps a promise's callback, so that it continues this call, as the code after an `await` does. */
@@ -251,7 +265,7 @@ class TracedFrame {
       const method = iterator[key];
       if (!method) continue;
       wrapper[key] = (...args) => {
-        this.resume(undefined);
+        this.#enterStack();
         try {
           return method.apply(iterator, args);
         } finally {
@@ -271,7 +285,7 @@ class TracedFrame {
 
   #snapshot(kind: Step['kind'], call: TracedCall): Snapshot {
     const heap = new Heap();
-    const result = kind === 'line' ? undefined : heap.add(this.#result);
+    const result = kind === 'return' || kind === 'throw' ? heap.add(this.#result) : undefined;
     const running = [this.#place()];
     for (let frame = this.#caller; frame; frame = frame.#caller) running.push(frame.#place());
     const hasWaited = (turns.get(call) ?? turn) !== turn;

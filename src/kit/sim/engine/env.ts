@@ -1,4 +1,5 @@
 import { print } from '../../print.ts';
+import { withShownCalls } from '../../show.ts';
 import { nodeDisks, stepHooks } from '../../step-hooks.ts';
 import { crash } from './fault-injection.ts';
 import type { Env } from '../node.ts';
@@ -39,6 +40,7 @@ const crashIfDue = (sim: Simulation, { process }: Incarnation, after: Effect): v
   const { pendingCrash } = process;
   if (!pendingCrash || --pendingCrash.effects > 0) return;
   crash(sim, { process, ...pendingCrash, after });
+  stepHooks.environment?.addCrash();
   stop(sim);
 };
 
@@ -145,21 +147,22 @@ const reply = (sim: Simulation, incarnation: Incarnation, number: number, respon
 export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
   const { process } = incarnation;
   const peers = sim.processes.filter((other) => other !== process).map(({ id }) => id);
-  const env: Env = freeze({
+  const storage: Env['storage'] = {
+    get: <T>(key: string) => read(sim, incarnation, key) as T | undefined,
+    set: (key: string, value: unknown) => write(sim, incarnation, key, value),
+    sync: () => sync(sim, incarnation),
+  };
+  const env: Env = {
     id: process.id,
     peers: freeze(peers),
     random: freeze(process.random),
-    storage: freeze({
-      get: <T>(key: string) => read(sim, incarnation, key) as T | undefined,
-      set: (key: string, value: unknown) => write(sim, incarnation, key, value),
-      sync: () => sync(sim, incarnation),
-    }),
+    storage: freeze(withShownCalls('env.storage', storage, ['set', 'sync'])),
     now: () => process.clock.read(sim.clock.now()),
     send: (to: string, message: unknown) => send(sim, incarnation, to, message),
     setTimer: (name: string, ms: number) => setTimer(sim, incarnation, name, ms),
     clearTimer: (name: string) => clearTimer(sim, incarnation, name),
     reply: (request: number, result: unknown) => reply(sim, incarnation, request, result),
-  });
+  };
   if (stepHooks.listener) nodeDisks.set(env.storage, process.disk);
-  return env;
+  return freeze(withShownCalls('env', env, ['send', 'setTimer', 'clearTimer', 'reply']));
 };

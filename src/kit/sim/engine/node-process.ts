@@ -51,6 +51,24 @@ class NodeDisk {
     return Object.fromEntries(this.#visible);
   }
 
+  /** The values that survive a crash. */
+  get synced(): ReadonlyMap<string, PlainData | undefined> {
+    return this.#durable;
+  }
+
+  /** The latest writes that a crash may lose. */
+  get unsynced(): ReadonlyMap<string, PlainData | undefined> {
+    return new Map(this.#unsynced);
+  }
+
+  copy(): NodeDisk {
+    const copy = new NodeDisk(this.#writesThrough);
+    for (const [key, value] of this.#durable) copy.set(key, value);
+    copy.sync();
+    for (const [key, value] of this.#unsynced) copy.set(key, value);
+    return copy;
+  }
+
   set(key: string, value: PlainData | undefined): void {
     this.#visible.set(key, value);
     if (this.#writesThrough) this.#durable.set(key, value);

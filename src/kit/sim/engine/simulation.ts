@@ -1,4 +1,4 @@
-import { virtualClock, type VirtualClock } from '../../clock.ts';
+import { internalClock, type VirtualClock } from '../../clock.ts';
 import { print } from '../../print.ts';
 import { random } from '../../random.ts';
 import type { Fault } from '../fault.ts';
@@ -47,7 +47,7 @@ export const createSimulation = (
   const processes = nodes.map((id, i) => new NodeProcess(id, i, writesThrough, rng.fork(`node ${id}`)));
   return {
     cluster,
-    clock: virtualClock(),
+    clock: internalClock(),
     queue: new EventQueue<Task | ScheduledAction>(),
     network: new Network(nodes, cluster.network ?? {}, rng.fork('network')),
     processes,

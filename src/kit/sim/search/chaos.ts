@@ -115,6 +115,7 @@ export const chaos =
         story: storyOf('The schedule before shrinking', found, runs),
         why,
         trace: found.trace,
+        isShrinking: true,
         ...originOf(found, runs),
       });
     const attempt = (): void => {

@@ -11,7 +11,7 @@ import { History } from './history.tsx';
 import { Problems } from './problems.tsx';
 import { ReplayView } from './replay-view.tsx';
 import { SolutionView } from './solution-view.tsx';
-import { steppedTest, StepperView } from './stepper-view.tsx';
+import { steppedTest, StepperView, withBookmark } from './stepper-view.tsx';
 import type { StepsRequest } from '../../state/step-recorder.ts';
 
 type DialogName =
@@ -35,7 +35,7 @@ export function openDialog(name: DialogName): void {
 }
 
 export function openStepper(request: StepsRequest): void {
-  steppedTest.value = request;
+  steppedTest.value = withBookmark(request);
   openDialog('stepper');
 }
 

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { useLazy } from '../../../../browser/loading/use-lazy.ts';
-import type { SourceLocation, TestReport } from '../../../../domain/report.ts';
+import type { Failure, SourceLocation } from '../../../../domain/report.ts';
+import type { Bookmark, Recording } from '../../../../domain/steps/recording.ts';
 import { splitMessage } from '../../../../grading/verdict/failure-text.ts';
 import { InlineCode } from '../../../ui/inline-code.tsx';
 import type { StepsRequest } from '../../state/step-recorder.ts';
@@ -10,13 +11,20 @@ import { useSteps } from '../../state/use-steps.ts';
 /** The test that the dialog shows. */
 export const steppedTest = signal<StepsRequest | undefined>();
 
+/** The call at which the learner has left each test, by the test's ID. */
+const bookmarks = new Map<string, Bookmark>();
+
+/** Makes a request return to that call, unless it asks for an event of the replay. */
+export const withBookmark = (request: StepsRequest): StepsRequest =>
+  request.event === undefined ? { ...request, bookmark: bookmarks.get(request.test.id) } : request;
+
 interface StepperViewProps {
   workspace: Workspace;
   /** Called before a line is shown in the editor. */
   onDone: () => void;
 }
 
-/** A failed test's steps, or why there are none. The stepper's code is loaded only when it is needed. */
+/** A test's steps, or why there are none. The stepper's code is loaded only when it is needed. */
 export function StepperView(props: StepperViewProps) {
   return steppedTest.value ? <RecordedSteps {...props} request={steppedTest.value} /> : null;
 }
@@ -29,22 +37,49 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   const progress = workspace.verdicts.grading.value
     ? 'Waiting for the tests to finish…'
     : workspace.python?.status.value || 'Recording the test…';
-  const recordCall = (call: number): void => {
-    steppedTest.value = { ...request, call };
+  const recordCall = (call: number | undefined): void => {
+    steppedTest.value = { ...request, call, bookmark: undefined };
   };
+  const { test } = request;
+  const recording = result && 'recording' in result ? result.recording : undefined;
+  const verdict = recording?.verdict ?? test.failures[0] ?? 'passed';
+  const notes = [
+    stale && `${stale} The stepper runs your current code.`,
+    ...(recording ? notesOn(recording, request) : []),
+  ].filter(Boolean);
   const edit = (location: SourceLocation): void => {
     onDone();
     workspace.reveal(location);
   };
   return (
     <>
-      <Headline test={request.test} />
-      {stale && <p class="stale">{stale} The stepper runs your current code.</p>}
+      <p class="replayed-failure" data-passed={verdict === 'passed'} tabIndex={0}>
+        <span class="soft">{test.path.at(-1)}: </span>
+        {verdict === 'passed' ? 'This run passed.' : <Headline failure={verdict} />}
+      </p>
+      {notes.length > 0 && (
+        <p class="soft">
+          {notes.join(' ')}{' '}
+          {recording?.isAtBookmark && verdict !== 'passed' && (
+            <button type="button" class="link" onClick={() => recordCall(undefined)}>
+              Go to the failure
+            </button>
+          )}
+        </p>
+      )}
       {loaded && result && 'recording' in result ? (
-        <loaded.Stepper {...result} onEdit={edit} onRecord={recordCall} requestedCall={request.call} />
+        <loaded.Stepper
+          {...result}
+          onEdit={edit}
+          onRecord={recordCall}
+          requestedCall={request.call}
+          onCall={(call) => void bookmarks.set(test.id, call)}
+        />
       ) : (
         <p class="dialog-actions">
-          <span role="status">{error ?? reason ?? progress}</span>
+          <span role="status">
+            <InlineCode text={error ?? reason ?? progress} />
+          </span>
           {retry && !error && (
             <button type="button" class="link" onClick={retry}>
               Try again
@@ -56,15 +91,36 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   );
 }
 
+/** Says how the recorded run differs from the graded one, and where it opens. */
+function notesOn(
+  { verdict, caseCount = 1, isAtBookmark }: Recording,
+  { test, bookmark }: StepsRequest,
+): string[] {
+  const [graded] = test.failures;
+  const notes: string[] = [];
+  if (verdict === 'passed') {
+    if (graded?.rerunSeed !== undefined) notes.push('Only the seed that failed was run.');
+    else if (graded) notes.push('This test passes now.');
+    if (caseCount > 1) notes.push(`This is the last of its ${caseCount} cases.`);
+  } else if (verdict && verdict.message !== graded?.message) {
+    notes.push(graded ? 'This run’s message differs from the one in the results.' : 'This test fails now.');
+  }
+  if (bookmark)
+    notes.push(
+      isAtBookmark
+        ? 'Opened at the call where you left off.'
+        : 'The call where you left off was not found in this run.',
+    );
+  return notes;
+}
+
 const isShort = (value: string | undefined): value is string => value !== undefined && value.length <= 80;
 
-/** The test's title and its failure, with the two values if they are short and the message lacks them. */
-function Headline({ test: { path, failures } }: { test: TestReport }) {
-  const { message = '', expected, received } = failures[0] ?? {};
+/** A failure's first sentence, with the two values if they are short and the message lacks them. */
+function Headline({ failure: { message, expected, received } }: { failure: Failure }) {
   const { headline } = splitMessage(message);
   return (
-    <p class="replayed-failure" tabIndex={0}>
-      <span class="soft">{path.at(-1)}: </span>
+    <>
       <InlineCode text={headline} />
       {isShort(expected) && isShort(received) && !headline.includes(received) && (
         <>
@@ -72,6 +128,6 @@ function Headline({ test: { path, failures } }: { test: TestReport }) {
           Expected <code>{expected}</code>, received <code>{received}</code>.
         </>
       )}
-    </p>
+    </>
   );
 }

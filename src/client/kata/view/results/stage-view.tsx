@@ -94,7 +94,10 @@ function testActions({ workspace, id, access, isFromFile }: StageProps) {
   if (isFromFile) return { onReveal: undefined };
   const onReveal = workspace.reveal;
   const kind = access ? 'submit' : 'run';
-  const stepping = (test: TestReport): Stepping => ({ workspace, request: { kind, test } });
+  // In an open assignment, a hidden test reveals its inputs only by failing.
+  const hidesPassed = kind === 'submit' && workspace.kata.assignment === 'open';
+  const stepping = (test: TestReport): Stepping | undefined =>
+    hidesPassed && test.outcome === 'passed' ? undefined : { workspace, request: { kind, test } };
   return access
     ? {
         onReveal,

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { SourceLocation, TestReport } from '../../../../domain/report.ts';
 import { isFailed } from '../../../../grading/verdict/failure-groups.ts';
 import { formatDuration, linesPrinted } from '../../../../grading/verdict/format.ts';
+import { openStepper } from '../dialogs/dialogs.tsx';
 import { ConsoleLines } from './console-lines.tsx';
 import { FailureView } from './failure-view.tsx';
 import type { Stepping } from './loop-note.tsx';
@@ -26,6 +27,7 @@ interface TestProps {
 export function TestView({ test, open = false, onReveal, onRunOnly, stepping, action, help }: TestProps) {
   const { outcome, failures, console } = test;
   const [isOpen, setOpen] = useState(open);
+  const passedSteps = outcome === 'passed' ? stepping?.request : undefined;
   const line = isFailed(test) ? (
     <h4 class="test-head">
       <TestLine test={test} />
@@ -55,10 +57,19 @@ export function TestView({ test, open = false, onReveal, onRunOnly, stepping, ac
           {isOpen && <ConsoleLines lines={console} />}
         </details>
       )}
-      {onRunOnly && (
-        <button type="button" class="link test-only" onClick={() => onRunOnly(test)}>
-          Run only this test
-        </button>
+      {(passedSteps || onRunOnly) && (
+        <span class="test-links">
+          {passedSteps && (
+            <button type="button" class="link" onClick={() => openStepper(passedSteps)}>
+              Show its steps
+            </button>
+          )}
+          {onRunOnly && (
+            <button type="button" class="link" onClick={() => onRunOnly(test)}>
+              Run only this test
+            </button>
+          )}
+        </span>
       )}
     </li>
   );

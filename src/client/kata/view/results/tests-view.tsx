@@ -12,7 +12,7 @@ interface TestsProps {
   help?: (test?: TestReport) => ComponentChildren;
   /** An action on a test that ran to its end and failed. */
   action?: (test: TestReport) => ComponentChildren;
-  stepping?: (test: TestReport) => Stepping;
+  stepping?: (test: TestReport) => Stepping | undefined;
   onRunOnly?: ((test: TestReport) => void) | undefined;
 }
 
@@ -29,7 +29,7 @@ export function TestsView({ state, tests, onReveal, help, action, stepping, onRu
         open={test === open}
         onReveal={onReveal}
         onRunOnly={onRunOnly}
-        stepping={isFailed(test) ? stepping?.(test) : undefined}
+        stepping={isFailed(test) || test.outcome === 'passed' ? stepping?.(test) : undefined}
         action={test.outcome === 'failed' && action?.(test)}
         help={state === 'failed' && isFailed(test) && help?.(test)}
       />

@@ -9,6 +9,7 @@ from typing import Any
 
 from ..names import WORKSPACE
 from .classes import is_shown, name_of
+from .decorators import decorated_by
 from .heap import Heap
 from .readers import limits, text_of
 
@@ -43,7 +44,9 @@ def is_constructor(code: CodeType) -> bool:
 
 def call_name(frame: FrameType) -> str:
     code = frame.f_code
-    return name_of(type(frame.f_locals[code.co_varnames[0]])) if is_constructor(code) else code.co_name
+    if is_constructor(code):
+        return name_of(type(frame.f_locals[code.co_varnames[0]]))
+    return (decorated_by(frame) or code).co_name
 
 
 def call_text(frame: FrameType) -> str:
@@ -53,6 +56,9 @@ def call_text(frame: FrameType) -> str:
     named = {name: values[name] for name in names[frame.f_code.co_argcount :] if values[name] is not None}
     if rest:
         positional.extend(values[rest])
+    decorated = decorated_by(frame)
+    if decorated and decorated.co_varnames[:1] == ("self",) and "self" not in names:
+        del positional[:1]
     if keywords:
         named.update(values[keywords])
     arguments = [*map(text_of, positional), *(f"{name}={text_of(value)}" for name, value in named.items())]
@@ -63,7 +69,7 @@ def snapshot(kind: str, stack: Stack, result: object) -> dict[str, object]:
     """The recorder's `Snapshot`."""
     heap = Heap()
     taken: dict[str, object] = {"kind": kind}
-    if kind != "line":
+    if kind in ("return", "throw"):
         taken["result"] = heap.value(result)
     omitted = len(stack) - limits["frames"]
     if omitted > 0:
@@ -75,6 +81,7 @@ def snapshot(kind: str, stack: Stack, result: object) -> dict[str, object]:
 
 def _describe(frame: FrameType, invocation: Invocation, heap: Heap) -> object:
     variables = {name: value for name, value in frame.f_locals.items() if is_shown(name)}
+    scopes = {name: "outer" if name in frame.f_code.co_freevars else "local" for name in variables}
     for name in _global_names(frame.f_code):
         if name in frame.f_globals and _is_state(frame.f_globals[name]):
             variables.setdefault(name, frame.f_globals[name])
@@ -84,6 +91,7 @@ def _describe(frame: FrameType, invocation: Invocation, heap: Heap) -> object:
         "file": file_of(frame),
         "line": line_of(frame),
         "variables": [(name, heap.value(value)) for name, value in variables.items()],
+        "declarations": [{"scope": scopes.get(name, "module"), "offset": 0} for name in variables],
     }
 
 

@@ -59,6 +59,8 @@ def read(value: object) -> str | Contents:
 
 def text_of(value: object, depth: int = 2) -> str:
     """A value on one line, much as `repr` would write it."""
+    if issubclass(type(value), BaseException):
+        return _exception_text(cast(BaseException, value))
     contents = "env" if type(value) is Env else read(value)
     if isinstance(contents, str):
         return contents
@@ -86,6 +88,8 @@ def _text_reader(cls: type) -> Reader | None:
     if issubclass(cls, enum.Enum):
         layout = Layout(cls)
         return lambda member: _enum_text(cls, layout.fields(member))
+    if issubclass(cls, BaseException) and is_learners(cls):
+        return partial(_read_exception, Layout(cls))
     base: Any
     for base in (bool, NoneType, float, complex, range, Decimal):
         if issubclass(cls, base):
@@ -122,6 +126,15 @@ def _exception_text(error: BaseException) -> str:
         return f"{name}: {shown}" if shown == arguments[0] else f"{name}: {shown}…"
     parts = ["…" if issubclass(type(each), BaseException) else text_of(each, 0) for each in arguments]
     return f"{name}: {', '.join(parts)}" if parts else name
+
+
+def _read_exception(layout: Layout, error: BaseException) -> str | Contents:
+    """An exception is text, unless the learner's class gives it fields."""
+    fields = layout.fields(error)
+    if not fields:
+        return _exception_text(error)
+    arguments = vars(BaseException)["args"].__get__(error)
+    return Contents("object", name_of(type(error)), {**fields, "args": arguments})
 
 
 def _future_text(future: "asyncio.Future[Any]") -> str:

@@ -4,10 +4,13 @@ import inspect
 import json
 import re
 import sys
+from contextvars import ContextVar
 from functools import cache
 from itertools import count
 from types import CodeType, FrameType
 from typing import Any
+
+from lockstep.env import Env, Storage
 
 from ..names import WORKSPACE, is_own
 from ..values import dump
@@ -20,14 +23,26 @@ _TEST_FILE = re.compile(r"/(?:test_[^/]*|[^/]*_test|conftest)\.py$")
 _NODE_LIBRARY = f"{WORKSPACE}lockstep/"
 # The callbacks run on top of the learner's frames, and need this many of their own.
 _RESERVED_FRAMES = 60
+# The simulator learns of these calls only when the node's turn ends.
+_EFFECTS = {
+    **{each.__code__: "env" for each in (Env.send, Env.set_timer, Env.clear_timer, Env.reply)},
+    **{each.__code__: "env.storage" for each in (Storage.set, Storage.delete, Storage.sync)},
+}
 
 _begin_call: Any = None
+_add_outgoing: Any = None
 _ids = count(1)
 _stack: Stack = []
 _suspended: dict[int, Invocation] = {}
 """By the ID of the frame. The frame itself would keep its variables alive."""
-_unfinished: set["_Call"] = set()
-"""The calls that need steps and have not ended."""
+_context_call: ContextVar["_Call | None"] = ContextVar("call", default=None)
+"""The running call. A task or callback inherits it, and so continues the call that created it."""
+_outer_call: "_Call | None" = None
+"""Its value from when the stack was last empty."""
+_turn = 0
+"""How often code has started or resumed on an empty stack."""
+_pending_effects: list[str] = []
+"""The effects of the node that acted last. The node's server empties the list after each turn."""
 
 
 class _Call:
@@ -37,10 +52,13 @@ class _Call:
         self.traced = traced
         self.is_recorded = traced.isRecorded
         self.step = traced.step if traced.needsSteps else None
+        self.set_running = traced.setRunning
+        self.snapshot_turn: int | None = None
 
 
-def start(begin_call: Any, snapshot_limits: str) -> None:
-    global _begin_call
+def start(begin_call: Any, add_outgoing: Any, snapshot_limits: str) -> None:
+    global _begin_call, _add_outgoing
+    _add_outgoing = add_outgoing
     _begin_call = begin_call
     limits.update(json.loads(snapshot_limits))
     sys.setrecursionlimit(sys.getrecursionlimit() + _RESERVED_FRAMES)
@@ -85,14 +103,46 @@ def _is_incidental(frame: FrameType) -> bool:
 
 
 def _on_start(code: CodeType, _offset: int) -> object:
+    if code in _EFFECTS:
+        _note_effect(sys._getframe(1))
+        return None
     if not _is_traced(code):
         return _monitoring.DISABLE
     frame = sys._getframe(1)
     if len(_stack) > _RESERVED_FRAMES:
         _check_depth()
-    call = _stack[-1][1].call if _stack else _begin(frame)
-    _stack.append((frame, Invocation(next(_ids), call, not _stack)))
+    call = _stack[-1][1].call if _stack else _context_call.get()
+    is_first = not _stack and call is None
+    _push(frame, Invocation(next(_ids), _begin(frame) if is_first else call, is_first))
     return None
+
+
+def _note_effect(frame: FrameType) -> None:
+    global _pending_effects
+    _pending_effects = frame.f_locals["self"]._effects
+    call = _stack[-1][1].call if _stack else None
+    if call and call.is_recorded:
+        _add_outgoing(f"{_EFFECTS[frame.f_code]}.{call_text(frame)}")
+
+
+def _push(frame: FrameType, invocation: Invocation) -> None:
+    global _outer_call, _turn
+    if not _stack:
+        _turn += 1
+        _outer_call = _context_call.get()
+        if call := invocation.call:
+            _context_call.set(call)
+            call.set_running(True)
+            _trace_lines(call.step is not None)
+    _stack.append((frame, invocation))
+
+
+def _pop() -> tuple[FrameType, Invocation]:
+    frame, invocation = _stack.pop()
+    if not _stack and invocation.call:
+        _context_call.set(_outer_call)
+        invocation.call.set_running(False)
+    return frame, invocation
 
 
 def _check_depth() -> None:
@@ -111,9 +161,6 @@ def _begin(frame: FrameType) -> _Call | None:
     call = _Call(traced)
     if call.is_recorded:
         traced.describe(call_text(frame))
-    if call.step:
-        _unfinished.add(call)
-    _trace_lines(bool(_unfinished))
     return call
 
 
@@ -129,21 +176,23 @@ def _on_resume(code: CodeType, _offset: int) -> object:
     if not _is_traced(code):
         return _monitoring.DISABLE
     _resume(sys._getframe(1))
+    if code.co_name != "<genexpr>":
+        _step("resume")
     return None
 
 
 def _on_throw(code: CodeType, _offset: int, error: BaseException) -> None:
     if _is_traced(code):
-        _resume(sys._getframe(1))
-        if type(error) is GeneratorExit:
-            _stack[-1][1].call = None  # The collector closes a generator at a time of its own.
+        _resume(sys._getframe(1), is_closing=type(error) is GeneratorExit)
 
 
-def _resume(frame: FrameType) -> None:
+def _resume(frame: FrameType, is_closing: bool = False) -> None:
     invocation = _suspended.pop(id(frame), None) or Invocation(next(_ids), None, False)
     if _stack and not invocation.is_first:
         invocation.call = _stack[-1][1].call  # A generator belongs to the call that resumes it.
-    _stack.append((frame, invocation))
+    if is_closing:
+        invocation.call = None  # The collector closes a generator at a time of its own.
+    _push(frame, invocation)
 
 
 def _is_running(code: CodeType) -> bool:
@@ -173,7 +222,9 @@ def _line_at(code: CodeType, offset: int) -> int | None:
 def _on_yield(code: CodeType, _offset: int, _value: object) -> object:
     if not _is_running(code):
         return _monitoring.DISABLE
-    frame, invocation = _stack.pop()
+    if code.co_name != "<genexpr>":
+        _step("pause")
+    frame, invocation = _pop()
     _suspended[id(frame)] = invocation
     return None
 
@@ -194,10 +245,9 @@ def _leave(kind: str, result: object) -> None:
     try:
         _step(kind, result)
     finally:
-        frame, invocation = _stack.pop()
+        frame, invocation = _pop()
     call = invocation.call
     if call and invocation.is_first:
-        _unfinished.discard(call)
         call.traced.end(kind, _outcome(kind, frame.f_code, result) if call.is_recorded else None)
 
 
@@ -212,6 +262,11 @@ def _step(kind: str, result: object = None) -> None:
     call = invocation.call
     if not call or not call.step:
         return
-    if call.step(kind, file_of(frame), line_of(frame), invocation.is_first and kind != "line"):
+    if call.step(kind, file_of(frame), line_of(frame), invocation.is_first and kind in ("return", "throw")):
         identities.release_unused()
-        call.traced.record(dump(snapshot(kind, _stack, result)))
+        taken = snapshot(kind, _stack, result)
+        if call.snapshot_turn not in (None, _turn):
+            taken["isAfterWait"] = True
+        call.snapshot_turn = _turn
+        taken["pendingEffects"] = [json.loads(effect) for effect in _pending_effects]
+        call.traced.record(dump(taken))
