@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Files } from '../src/domain/files.ts';
 import { katasDir, listKatas, loadKata } from '../src/loaders/katas/katas.ts';
 import {
+  importedLibrary,
   kataLanguages,
   languageProject,
   languageSolution,
@@ -23,8 +24,10 @@ async function write(dir: string, files: Files): Promise<void> {
 for (const slug of await listKatas()) {
   for (const language of await kataLanguages(join(katasDir, slug))) {
     const kata = await loadKata(join(katasDir, slug));
-    const library = kata.kata.python ? {} : (await languageProject(kata, language)).library;
     const starter = await readStarter(kata, language);
+    const library = kata.kata.python
+      ? await importedLibrary(starter)
+      : (await languageProject(kata, language)).library;
     const reference = await languageSolution(kata, language);
     const dir = join(folder, slug, language);
     await write(join(dir, 'starter'), { ...starter, ...library });

@@ -13,6 +13,10 @@ export const pythonInterfaceSchema = z.strictObject({
     .regex(/^\w+\.py$/, 'must be a `.py` file name')
     .optional()
     .describe('the file whose dataclasses and protocols describe the objects that the suites pass'),
+  json: z
+    .boolean()
+    .optional()
+    .describe('whether the suites’ objects are JSON data: ordinary dicts, in which `None` is `null`'),
   names: z
     .record(identifier, identifier)
     .optional()

@@ -1,12 +1,15 @@
+import type { Files } from '../../domain/files.ts';
 import type { RuntimeName, Limits } from '../../domain/kata/kata.ts';
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
-import type { Exit } from './runtime.ts';
+import type { Exit, PythonJob } from './runtime.ts';
 
 /** The engine's input for running a learner's server. Plain data, sent through `postMessage` or a pipe. */
 export interface ServeJob {
   /** The submission compiled to CommonJS: path to code. */
   modules: Record<string, string>;
+  /** Set if `modules` are stand-ins for Python files. */
+  python?: PythonJob | undefined;
   /** CommonJS that exports `serve`; see `loaders/bundles/kata-scripts.ts`. */
   serve: string;
   limits: Limits;
@@ -14,6 +17,11 @@ export interface ServeJob {
   port?: number;
   /** The port then accepts only the requests that arrive as messages. */
   isPrivate?: boolean;
+}
+
+/** A learner's files, with what it takes to serve them. */
+export interface ServerOptions extends Pick<ServeJob, 'serve' | 'limits' | 'python'> {
+  files: Files;
 }
 
 /** Messages to a server: first its own address, then requests. */
@@ -47,6 +55,8 @@ export type ServeEvent =
  */
 export interface ServerRuntime {
   readonly name: RuntimeName;
+  /** Set if it runs another language: loads that, and adapts the options. Rejects with a message for the learner. */
+  prepareServer?(options: ServerOptions): Promise<ServerOptions>;
   serve(
     job: ServeJob,
     onEvent: (event: ServeEvent, send: (message: ServeMessage) => void) => void,

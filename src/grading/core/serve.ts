@@ -1,18 +1,15 @@
-import type { Files } from '../../domain/files.ts';
 import type { HttpRequest } from '../../domain/http.ts';
-import type { Limits } from '../../domain/kata/kata.ts';
 import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
 import { setSuspendAwareTimeout } from './suspend-aware-timer.ts';
 import { compileFiles } from '../compile/compile.ts';
 import { withSourceColumn } from '../compile/source-column.ts';
-import type { RequestOutcome, ServeEvent, ServeMessage, ServerRuntime } from './serve-protocol.ts';
-
-/** A learner's files, and CommonJS that exports `serve` (see `loaders/bundles/kata-scripts.ts`). */
-interface ServerOptions {
-  files: Files;
-  serve: string;
-  limits: Limits;
-}
+import type {
+  RequestOutcome,
+  ServeEvent,
+  ServeMessage,
+  ServerOptions,
+  ServerRuntime,
+} from './serve-protocol.ts';
 
 /** The outcome of a request. `lines` is the console output since the previous one. */
 export type RequestResult = Omit<RequestOutcome, 'dropped'> & { dropped?: string[]; lines: ConsoleLine[] };
@@ -33,6 +30,7 @@ export interface Server {
 
 /** The limit for starting the sandbox and loading the files, with room for a slow machine. */
 const loadMs = 10_000;
+const pythonLoadMs = 30_000;
 /** Extra time that lets the engine time out a slow promise itself, which keeps the server alive. */
 const graceMs = 1_000;
 
@@ -91,11 +89,21 @@ class SupervisedServer implements Pick<Server, 'send'> {
 
   /** Resolves when the server's sandbox is gone. */
   async start(): Promise<void> {
-    const { files, serve, limits } = this.#options;
+    let options = this.#options;
+    try {
+      if (this.#runtime.prepareServer) options = await this.#runtime.prepareServer(options);
+    } catch (error) {
+      this.finish({ kind: 'crash', message: (error as Error).message });
+    }
+    if (!this.#endFailure) await this.#run(options);
+  }
+
+  async #run({ files, serve, limits, python }: ServerOptions): Promise<void> {
     const compiled = compileFiles(files);
     if ('failure' in compiled) return this.finish(compiled.failure);
-    this.#stopTimer = setSuspendAwareTimeout(() => this.finish(loadTimeoutFailure), loadMs);
-    const job = { modules: compiled.modules, serve, limits };
+    const limitMs = python ? pythonLoadMs : loadMs;
+    this.#stopTimer = setSuspendAwareTimeout(() => this.finish(loadTimeoutFailure(limitMs)), limitMs);
+    const job = { modules: compiled.modules, serve, limits, python };
     const onEvent = (event: ServeEvent, send: (message: ServeMessage) => void): void => {
       this.#post = send;
       const failure =
@@ -202,10 +210,10 @@ const crashFailure = (reason: string): Failure => ({
   message: `The server crashed: ${reason}. Its in-memory state is lost.`,
 });
 
-const loadTimeoutFailure: Failure = {
+const loadTimeoutFailure = (ms: number): Failure => ({
   kind: 'timeout',
-  message: `The server had not started after ${String(loadMs / 1_000)} s.`,
+  message: `The server had not started after ${String(ms / 1_000)} s.`,
   why: 'The usual cause is an infinite loop in top-level code, or in the code that creates the app.',
-};
+});
 
 const stoppedFailure: Failure = { kind: 'crash', message: 'The server was stopped before it responded.' };

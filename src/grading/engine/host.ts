@@ -22,7 +22,12 @@ export interface PythonSession {
   finishTest(): Failure[];
   /** Translates an event's titles, and locates its failures in the Python files. */
   translate(event: EngineEvent): EngineEvent;
+  /** Locates one failure in the Python files. */
+  locate(failure: Failure): Failure;
 }
+
+export type PythonOptions = Pick<Job, 'python' | 'program' | 'steps' | 'untimed'>;
+export type PythonHost = Pick<EngineHost, 'compile' | 'emit'>;
 
 /** What the engine needs from its sandbox, a Worker or a Node process. */
 export interface EngineHost<Event = EngineEvent> {
@@ -42,7 +47,7 @@ export interface EngineHost<Event = EngineEvent> {
   /** Protects the built-ins (see `harden.ts`), and takes away the globals that reach outside the sandbox. */
   harden(withFetchTypes: boolean): void;
   /** Only the engines that Python runs in have it. */
-  startPython?(job: Job, sandbox: EngineHost, steps?: StepRecorder): Promise<PythonSession>;
+  startPython?(job: PythonOptions, sandbox: PythonHost, steps?: StepRecorder): Promise<PythonSession>;
   /** Only a local Node process can talk to a program. */
   connectProgram?(job: ProgramJob): ProgramUnderTest;
 }

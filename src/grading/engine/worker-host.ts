@@ -50,8 +50,9 @@ function begin(job: Job | ServeJob, port: MessagePort, extras: Pick<EngineHost, 
     const host = createHost(port, job.untimed ? 'debug/workspace' : 'workspace');
     return void runJob(job, { ...host, ...extras }).catch(fail);
   }
-  const onMessage = serveMessages(job, createHost<ServeEvent>(port));
-  port.onmessage = ({ data }: MessageEvent<ServeMessage>) => onMessage(data);
+  serveMessages(job, { ...createHost<ServeEvent>(port), ...extras }).then((onMessage) => {
+    port.onmessage = ({ data }: MessageEvent<ServeMessage>) => onMessage(data);
+  }, fail);
 }
 
 let hasFailed = false;
@@ -94,15 +95,18 @@ function removeUnsafeGlobals(): void {
 }
 
 /** Runs a learner's server without a network: each request is a message. Returns the message handler. */
-function serveMessages(job: ServeJob, host: EngineHost<ServeEvent>): (message: ServeMessage) => void {
-  prepareSandbox(job, host);
+async function serveMessages(
+  job: ServeJob,
+  host: EngineHost<ServeEvent>,
+): Promise<(message: ServeMessage) => void> {
+  const sandbox = await prepareSandbox(job, host);
   let app: App | undefined;
   let baseUrl = '';
   host.emit({ type: 'listening' });
   return (message) => {
     if (message.type === 'open') {
       ({ baseUrl } = message);
-      app = loadAndReport(job, baseUrl, host);
+      app = loadAndReport(sandbox, baseUrl);
     } else if (app) void handleRequest(app, message, baseUrl, host);
   };
 }

@@ -4,8 +4,9 @@
  *
  * JSON takes most of a call's time, so simple arguments, and results that are numbers, booleans or nothing, cross bare.
  */
-import { markDict } from './dicts.ts';
+import { isDict, markDict } from './dicts.ts';
 import { toError } from './exceptions.ts';
+import { isRequest, requestParts, toResponse } from './http.ts';
 import { standInClass, type Shape } from './members.ts';
 
 /** A JSON primitive, an array, or a tagged value: an object with one key. */
@@ -40,6 +41,8 @@ function writeBack(target: unknown, source: unknown): unknown {
     const merged = writeBack(to[key], value);
     if (!Object.is(merged, to[key])) to[key] = merged;
   }
+  const removedKeys = isDict(source) ? Object.keys(to).filter((key) => !Object.hasOwn(source, key)) : [];
+  for (const key of removedKeys) Reflect.deleteProperty(to, key);
   if (Array.isArray(to) && Array.isArray(source) && to.length !== source.length) to.length = source.length;
   return target;
 }
@@ -150,6 +153,7 @@ export class Bridge {
     if (value instanceof Uint8Array) return { bytes: this.#hold(value) };
     if (value instanceof Map) return { map: each(value) };
     if (value instanceof Set) return { set: each(value) };
+    if (isRequest(value)) return { request: each(requestParts(value)) };
     if (!isPlain(value)) return { object: this.#hold(value) };
     return { plain: [this.#hold(value), Object.keys(value), each(Object.values(value))] };
   }
@@ -168,6 +172,7 @@ export class Bridge {
     if (tag === 'float') return Number(content);
     if (tag === 'null') return null;
     if (tag === 'error') return toError(content);
+    if (tag === 'response') return toResponse(content);
     if (tag === 'bytes') return Uint8Array.from(content);
     const [handle, shape] = content as [number, Shape];
     if (tag === 'object') return this.#standIn(handle, new (this.#classOf(shape))());

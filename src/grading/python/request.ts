@@ -1,7 +1,8 @@
 import type { Files } from '../../domain/files.ts';
 import { isGeneratedPath } from '../../domain/kata/folder.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
-import type { GradeRequest, Runtime, StageSuite } from '../core/runtime.ts';
+import type { GradeRequest, PythonJob, Runtime, StageSuite } from '../core/runtime.ts';
+import type { ServerOptions } from '../core/serve-protocol.ts';
 import { standInFiles } from '../programs/stand-in-files.ts';
 import { tagSentences } from './wording/tag-sentences.ts';
 
@@ -68,6 +69,17 @@ export const pythonRuntime = (
   ...inner,
   prepare: (request) => pythonRequest(kata, starter, request, pythonStarter),
 });
+
+/** As `pythonRequest`, for a server. It keeps its time limit, which then covers one request instead of a test. */
+export function pythonServer(
+  kata: Pick<Kata, 'slug' | 'program' | 'python'>,
+  starter: Files,
+  options: ServerOptions,
+  pack: PythonJob['pack'],
+): ServerOptions {
+  const { files, python } = pythonRequest(kata, starter, { ...options, stages: [], stopAtFailure: false });
+  return { ...options, files, python: python && { ...python, pack } };
+}
 
 const suitePath = (testFile: string): string => `${testFile}.test.ts`;
 

@@ -2,8 +2,8 @@ import type { PyProxy } from 'pyodide/ffi';
 import * as kit from '../../kit/index.ts';
 import { collectionHook, growthLimit } from '../../kit/test-case.ts';
 import { wording } from '../../kit/wording.ts';
-import type { Job, PythonJob } from '../core/runtime.ts';
-import type { EngineHost, PythonSession } from '../engine/host.ts';
+import type { PythonJob } from '../core/runtime.ts';
+import type { PythonHost, PythonOptions, PythonSession } from '../engine/host.ts';
 import { connectProgram } from '../programs/program-under-test.ts';
 import { standInPackage } from '../programs/stand-in-files.ts';
 import type { StepRecorder } from '../steps/language.ts';
@@ -18,7 +18,7 @@ import { createNodeChannel } from './node-channel.ts';
 import { splitPack } from './pack.ts';
 import { pythonPackage } from './request.ts';
 import { traceSteps } from './trace-steps.ts';
-import { createTranslator } from './wording/translator.ts';
+import { createTranslator, locate } from './wording/translator.ts';
 
 const { queueMicrotask, setTimeout } = globalThis;
 
@@ -31,9 +31,9 @@ type TextFunction = (text: string) => string;
 
 /** Starts Python from its snapshot, without running any of the learner's code. Call it after hardening. */
 export async function startPython(
-  job: Job,
+  job: PythonOptions,
   packed: Uint8Array,
-  { compile, emit }: EngineHost,
+  { compile, emit }: PythonHost,
   steps?: StepRecorder,
 ): Promise<PythonSession> {
   const { files, declared, callMs } = job.python as PythonJob;
@@ -111,6 +111,7 @@ export async function startPython(
       return calls.failure ? [calls.failure] : failures;
     },
     translate,
+    locate: (failure) => locate(failure, files),
   };
 }
 

@@ -27,7 +27,7 @@ const pyodideDir = (): string => dirname(createRequire(join(root, 'package.json'
 
 /** Importing one of these would otherwise compile its source in every run. */
 const preloaded =
-  `lockstep_bridge.long_calls lockstep_bridge.session lockstep_bridge.steps.tracer lockstep.testing
+  `lockstep_bridge.long_calls lockstep_bridge.session lockstep_bridge.steps.tracer lockstep.testing lockstep.urls
   bisect collections.abc copy dataclasses enum fractions functools
   hashlib heapq itertools math operator pkgutil random statistics string typing encodings.utf_8_sig`.split(
     /\s+/,

@@ -5,7 +5,7 @@ import { evaluateModule, type ModuleEnvironment } from '../../grading/engine/mod
 import * as kit from '../../kit/index.ts';
 import { hashFiles } from '../../local/run/starter-hashes.ts';
 import type { LoadedKata } from '../katas/katas.ts';
-import { programLanguages, languageProject } from '../katas/languages.ts';
+import { kataLanguages, readStarter } from '../katas/languages.ts';
 import { displayPath, problemListError } from '../problems.ts';
 import { bundleKataScript, solutionPath } from './kata-scripts.ts';
 
@@ -42,8 +42,8 @@ export async function bundleRun(loaded: LoadedKata): Promise<RunBundle> {
     throw error([`It must load with the starter’s files empty: ${(thrown as Error).message}`]);
   }
   const starters: RunBundle['starters'] = { typescript: hashFiles(loaded.starter) };
-  for (const language of await programLanguages(loaded))
-    starters[language] = hashFiles((await languageProject(loaded, language)).starter);
+  for (const language of await kataLanguages(loaded.dir))
+    starters[language] = hashFiles(await readStarter(loaded, language));
   if ('serve' in exports) return { code, starters };
   const parsed = clusterSchema.safeParse(exports);
   if (!parsed.success)

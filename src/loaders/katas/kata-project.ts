@@ -17,7 +17,7 @@ import { sealedSuites } from '../bundles/sealed-suites.ts';
 import { root } from '../root.ts';
 import { briefMarkdown } from './brief-markdown.ts';
 import type { LoadedKata } from './katas.ts';
-import { programLanguages, languageProject, readPart } from './languages.ts';
+import { importedLibrary, programLanguages, languageProject, readPart } from './languages.ts';
 import { gitignore, jsonFile, packageJson } from './project-files.ts';
 import { projectReadme } from './project-readme.ts';
 import { hasPython, pythonText } from './python-kata.ts';
@@ -40,7 +40,8 @@ export async function kataProject(loaded: LoadedKata, site?: string): Promise<Fo
   const credit = creditFor(`katas/${kata.slug}`);
   const settings = (language: StarterLanguage, own: LanguageSettings): Files => {
     const { program, notes, ignored, brief = original } = own;
-    const runnable = loaded.runnable && (language === 'typescript' || program !== undefined);
+    const canRunCluster = language === 'typescript' || program !== undefined;
+    const runnable = loaded.runnable && (canRunCluster || !data.run?.cluster);
     const manifest: Manifest = { kata: kata.slug, language, program };
     return {
       'README.md': projectReadme({
@@ -73,7 +74,8 @@ export async function kataProject(loaded: LoadedKata, site?: string): Promise<Fo
     const view = await pythonView(loaded);
     const brief = await pythonText(loaded, 'brief.mdx');
     const generated = settings('python', { kata: view.kata, brief, ignored: ['__pycache__/'] });
-    languages.python = { ...view.starter, ...view.samples, ...generated };
+    const library = await importedLibrary(view.starter);
+    languages.python = { ...view.starter, ...view.samples, ...library, ...generated };
   }
   const protocol = kata.program && { [folderPaths.protocol]: await nodeProtocol() };
   return { common: { [folderPaths.kata]: jsonFile(data), ...protocol }, languages };

@@ -79,16 +79,30 @@ export async function languageProject(source: KataSource, language: Language): P
       `\`${displayPath(join(own, 'starter', entry))}\` is missing`,
       'Write the program’s entry point there.',
     );
-  const shared = join(root, 'src/local/languages', language);
-  const library = Object.entries((await readFiles(join(shared, 'lockstep'))) ?? {});
-  const notes = await Promise.all([shared, own].map((dir) => readSourceFile(join(dir, 'notes.md'))));
+  const notes = await Promise.all(
+    [sharedFolder(language), own].map((dir) => readSourceFile(join(dir, 'notes.md'))),
+  );
   return {
     starter,
-    library: Object.fromEntries(library.map(([path, text]) => [`lockstep/${path}`, text])),
+    library: await readLibrary(language),
     program,
     notes: notes.flatMap((text) => text?.trim() ?? []).join('\n\n'),
     ignored,
   };
+}
+
+const sharedFolder = (language: Language): string => join(root, 'src/local/languages', language);
+
+/** Lockstep's library for a language, with the paths that it has in a learner's folder. */
+async function readLibrary(language: Language): Promise<Files> {
+  const files = Object.entries((await readFiles(join(sharedFolder(language), 'lockstep'))) ?? {});
+  return Object.fromEntries(files.map(([path, text]) => [`lockstep/${path}`, text]));
+}
+
+/** The Python library, if the starter imports it. The sandbox has its own copy, but editors and pytest need one. */
+export async function importedLibrary(starter: Files): Promise<Files> {
+  const isImported = Object.values(starter).some((text) => /^(?:from|import) lockstep\b/m.test(text));
+  return isImported ? readLibrary('python') : {};
 }
 
 export const readPart = async ({ dir }: KataSource, language: Language, part: string): Promise<Files> =>

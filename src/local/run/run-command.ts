@@ -3,6 +3,7 @@ import { folderPaths } from '../../domain/kata/folder.ts';
 import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
 import { compileFiles } from '../../grading/compile/compile.ts';
 import { standInFiles } from '../../grading/programs/stand-in-files.ts';
+import { pythonServer } from '../../grading/python/request.ts';
 import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import { isSandboxedPython } from '../folder.ts';
 import { LocalError, UsageError } from '../local-error.ts';
@@ -29,7 +30,8 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
     throw new LocalError(
       `The kata \`${kata.slug}\` is neither a cluster nor a server that \`run\` can start.`,
     );
-  if (isSandboxedPython(manifest)) throw new LocalError('`run` can start this kata only in TypeScript.');
+  if (run.cluster && isSandboxedPython(manifest))
+    throw new LocalError('`run` can start this kata only in TypeScript.');
   if (!run.cluster && options.nodes !== undefined)
     throw new UsageError('--nodes is for clusters, and this kata is a single server.');
 
@@ -39,8 +41,11 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
   const files = withoutTests(folder.files);
   if (!run.cluster) {
     const engine = await folder.engine();
-    const { limits } = kata;
-    await runServer({ folder: folder.dir, engine, files, serve: run.code, limits, port: Number(port) });
+    const own = { files, serve: run.code, limits: kata.limits };
+    const server = isSandboxedPython(manifest)
+      ? pythonServer(kata, folder.given ?? {}, own, await folder.pythonPack())
+      : own;
+    await runServer({ ...server, folder: folder.dir, engine, port: Number(port) });
     return true;
   }
   const code = program ? await prepareStandIns(program) : { modules: compile(files) };

@@ -1,8 +1,6 @@
-import type { Files } from '../../domain/files.ts';
 import type { HttpHeaders, HttpRequest } from '../../domain/http.ts';
-import type { Limits } from '../../domain/kata/kata.ts';
 import type { Failure } from '../../domain/report.ts';
-import type { ServeEvent, ServerRuntime } from '../../grading/core/serve-protocol.ts';
+import type { ServeEvent, ServerOptions, ServerRuntime } from '../../grading/core/serve-protocol.ts';
 import { startServer, type Server } from '../../grading/core/serve.ts';
 import {
   createEventReader,
@@ -15,14 +13,11 @@ import { collect, startProcess } from '../programs/program-process.ts';
 import { listenOnLoopback, textReply, type Reply } from './loopback-server.ts';
 import { Session } from './session.ts';
 
-export interface ServerRun {
+/** `serve` is the kata's bundled `run.ts`. */
+export interface ServerRun extends ServerOptions {
   folder: string;
   /** The path of the grading engine. */
   engine: string;
-  files: Files;
-  /** The kata's bundled `run.ts`. */
-  serve: string;
-  limits: Limits;
   port: number;
 }
 

@@ -36,12 +36,11 @@ export interface RequestConsole {
 export function openRequestConsole(
   prepared: readonly PreparedRequest[],
   options: Omit<SupervisorOptions, 'place' | 'onNote'>,
+  isWorkerOnly: boolean,
 ): RequestConsole {
-  const place = persistedSignal<ServerRuntimeName>(
-    jsonItem('requests-place'),
-    'worker',
-    oneOf(...serverRuntimes),
-  );
+  const place = isWorkerOnly
+    ? signal<ServerRuntimeName>('worker')
+    : persistedSignal<ServerRuntimeName>(jsonItem('requests-place'), 'worker', oneOf(...serverRuntimes));
   const draft = signal(draftOf(prepared[0] ?? { method: 'GET', target: '/', headers: [], body: '' }));
   const problem = signal<string | undefined>();
   const log = createRequestLog();

@@ -1,7 +1,8 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import { once } from '../../../domain/once.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
-import { pythonRuntime } from '../../../grading/python/request.ts';
+import type { ServerRuntime } from '../../../grading/core/serve-protocol.ts';
+import { pythonRuntime, pythonServer } from '../../../grading/python/request.ts';
 import { gradingUrls } from '../../../grading/runtimes/site.ts';
 import { createWorkerRuntime } from '../../../grading/runtimes/worker/runtime.ts';
 import { FetchError, fetchGzippedFile } from '../../../browser/loading/fetch-file.ts';
@@ -17,6 +18,8 @@ export interface Python {
   load: () => Promise<Runtime>;
   /** Loads Python and then the language server, which would otherwise take bandwidth from the first verdict. */
   preload: () => void;
+  /** Hosts the server behind the request console, and downloads Python if necessary. */
+  server: ServerRuntime;
   languageServer: LanguageServerState;
 }
 
@@ -32,12 +35,15 @@ export function openPython(
   const showProgress = (bytes: number): void => {
     status.value = `Loading Python: ${megabytes(bytes)} of ${megabytes(pack.bytes)} MB`;
   };
-  const download = async (): Promise<Runtime> => {
+  const download = async (): Promise<Uint8Array> => {
     showProgress(0);
     worker.warm();
     const bytes = new Uint8Array(await fetchGzippedFile(pack.url, showProgress));
     status.value = '';
-    return pythonRuntime(
+    return bytes;
+  };
+  const runtimeWith = (bytes: Uint8Array): Runtime =>
+    pythonRuntime(
       kata,
       given,
       {
@@ -47,8 +53,7 @@ export function openPython(
       },
       starter,
     );
-  };
-  const load = once(() =>
+  const loadPack = once(() =>
     download().catch((cause: unknown) => {
       if (cause instanceof FetchError && cause.isGone) showReloadBanner();
       const reason =
@@ -57,10 +62,15 @@ export function openPython(
       throw new Error(`${status.value} ${reason} Your code is safe; try again.`, { cause });
     }),
   );
+  const load = (): Promise<Runtime> => loadPack().then(runtimeWith);
+  const server: ServerRuntime = {
+    ...worker,
+    prepareServer: async (options) => pythonServer(kata, given, options, await loadPack()),
+  };
   const languageServer = openLanguageServer(languageServerUrls);
   const preload = (): void => {
     void Promise.allSettled([load()]).then(languageServer.start);
   };
   addEventListener('online', preload);
-  return { status, load, preload, languageServer };
+  return { status, load, preload, server, languageServer };
 }

@@ -5,6 +5,7 @@ import type { PageData } from '../page-data.ts';
 import type { RequestDraft } from '../requests/draft.ts';
 import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
 import { gradedFiles } from '../../../grading/verdict/submission.ts';
+import type { Python } from './python.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
 
@@ -14,13 +15,15 @@ export function openRequests(
   { slug, limits }: Kata,
   { session }: CodeState,
   runtimes: Runtimes,
+  python: Python | undefined,
 ): RequestConsole {
-  const opened = openRequestConsole(requests, {
+  const options = {
     serve: code,
     limits,
     files: computed(() => gradedFiles('submit', session.value.files)),
-    placeOf: runtimes.place,
-  });
+    placeOf: python ? () => python.server : runtimes.place,
+  };
+  const opened = openRequestConsole(requests, options, python !== undefined);
   const { draft } = opened;
   const untouched = draft.value;
   const saved = jsonItem<RequestDraft>('request', slug);

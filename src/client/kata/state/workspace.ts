@@ -173,7 +173,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     derived,
     live:
       data.scene === undefined ? undefined : createLiveFigure(data.scene, data, code.session, python?.load),
-    requests: data.server && openRequests(data.server, kata, code, runtimes),
+    requests: data.server && openRequests(data.server, kata, code, runtimes, python),
     code,
     verdicts,
     runtimes,

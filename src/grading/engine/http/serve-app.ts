@@ -6,7 +6,8 @@ import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Timers } from '../../core/suspend-aware-timer.ts';
 import { createConsole } from '../console.ts';
 import { toFailure } from '../failures/failure.ts';
-import type { EngineHost } from '../host.ts';
+import { confine } from '../harden.ts';
+import type { EngineHost, PythonSession } from '../host.ts';
 import { evaluateModule } from '../modules.ts';
 
 /** A learner's server, loaded in this sandbox. */
@@ -34,17 +35,37 @@ const clock: Timers = {
 const apply = Reflect.apply;
 const sourceOf = Function.prototype.toString;
 
-/** Hardens the sandbox as for grading, and forwards console output and unhandled errors to the host. */
-export function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): void {
-  host.onUnhandledError((error) => host.emit({ type: 'stray', failure: describeError(error, job.modules) }));
+/** Where a server is loaded. */
+interface Sandbox {
+  job: ServeJob;
+  host: EngineHost<ServeEvent>;
+  python?: PythonSession | undefined;
+}
+
+/**
+ * Hardens the sandbox as for grading, forwards console output and unhandled errors to the host, and starts Python
+ * if the job needs it.
+ */
+export async function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): Promise<Sandbox> {
+  const sandbox: Sandbox = { job, host };
+  host.onUnhandledError((error) => host.emit({ type: 'stray', failure: describeError(error, sandbox) }));
   const console = createConsole((level, text) => host.emit({ type: 'console', line: { level, text } }));
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(true);
+  if (!job.python) return sandbox;
+  // The supervisor times each request, so Python neither limits its calls nor reports on them.
+  const silentHost = { compile: host.compile, emit: () => undefined };
+  sandbox.python = await host.startPython?.({ python: job.python, untimed: true }, silentHost);
+  confine(true);
+  return sandbox;
 }
 
 /** Throws if the learner's files fail to load or provide no `fetch` handler. */
-function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App {
-  const builtins = { 'lockstep/kit': kit };
+function loadApp(sandbox: Sandbox, baseUrl: string): App {
+  const { job, host, python } = sandbox;
+  // A stage's ID seeds Python's randomness, which must differ between servers.
+  python?.startStage(String(Math.random()));
+  const builtins = { 'lockstep/kit': kit, ...python?.packages };
   const world = { modules: job.modules, forSuite: builtins, forCode: builtins, compile: host.compile };
   const { serve } = evaluateModule(world, 'serve.ts', job.serve) as { serve: (baseUrl: string) => unknown };
   const app = serve(baseUrl) as { fetch?: Handler } | undefined;
@@ -60,7 +81,7 @@ function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): 
       return withTimeout(job.limits.testMs, respond());
     },
     toFailure(error) {
-      const failure = describeError(error, job.modules);
+      const failure = describeError(error, sandbox);
       if (!(error instanceof InvalidResponseError)) return { ...failure, why: failure.why ?? threwHint };
       return { ...failure, kind: error.kind, why: error.why, ...(handler && { location: handler }) };
     },
@@ -68,19 +89,22 @@ function loadApp(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): 
 }
 
 /** Loads the server and emits `ready`, or `unready` with the failure. */
-export function loadAndReport(job: ServeJob, baseUrl: string, host: EngineHost<ServeEvent>): App | undefined {
+export function loadAndReport(sandbox: Sandbox, baseUrl: string): App | undefined {
+  const { host } = sandbox;
   try {
-    const app = loadApp(job, baseUrl, host);
+    const app = loadApp(sandbox, baseUrl);
     host.emit({ type: 'ready', ...(app.handler && { handler: app.handler }) });
     return app;
   } catch (error) {
-    host.emit({ type: 'unready', failure: describeError(error, job.modules) });
+    host.emit({ type: 'unready', failure: describeError(error, sandbox) });
     return undefined;
   }
 }
 
-const describeError = (error: unknown, sources: ServeJob['modules']): Failure =>
-  toFailure(processError(error), sources);
+function describeError(error: unknown, { job, python }: Sandbox): Failure {
+  const failure = toFailure(processError(error), job.python?.files ?? job.modules);
+  return python?.locate(failure) ?? failure;
+}
 
 /** The handler returned something other than a `Response`, or timed out. */
 class InvalidResponseError extends Error {
@@ -96,7 +120,7 @@ class InvalidResponseError extends Error {
 const threwHint = 'The client never sees an exception that a handler throws: it only receives status 500.';
 const notResponseHint = 'A handler must return a `Response` for every request, including errors such as 404.';
 const unsettledHint =
-  'The usual cause is a promise that never settles. The client would wait until its timeout.';
+  'The usual cause is an `await` that never finishes. The client would wait until its timeout.';
 
 function requireResponse(response: unknown): Response {
   if (response instanceof Response && response.type !== 'error') return response;

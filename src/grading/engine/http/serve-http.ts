@@ -25,7 +25,7 @@ export async function serveHttp(
   const http = await import('node:http');
   // Its secret name tells the request console's requests from all others. The handler does not see it.
   const consoleHeader = `x-lockstep-${createSecret()}`;
-  prepareSandbox(job, host);
+  const sandbox = await prepareSandbox(job, host);
   let app: App | undefined;
   let url = new URL('http://localhost');
   const failures = new Map<string, Failure>();
@@ -72,7 +72,7 @@ export async function serveHttp(
   return (message) => {
     if (message.type === 'request') return void sendConsoleRequest(message);
     url = new URL(message.baseUrl);
-    app = loadAndReport(job, message.baseUrl, host);
+    app = loadAndReport(sandbox, message.baseUrl);
   };
 }
 

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import Any
 
+from . import values
 from .loop import loop, ready
 from .names import python_name, suite_name
 from .values import (
@@ -48,7 +49,7 @@ def handle(target: int, name: str, request: str | None, *bare_arguments: object)
         elif arguments is None:
             result = member() if python_name(name) == "__len__" else member
         else:
-            copied = [each for each in arguments if type(each) is list]
+            copied = [each for each in arguments if type(each) is list or _is_json_object(each)]
             before = repr(copied) if copied else ""
             result = _call(member, arguments, given)
             if copied and repr(copied) != before:
@@ -70,14 +71,19 @@ def handle(target: int, name: str, request: str | None, *bare_arguments: object)
     return reply
 
 
+def _is_json_object(value: object) -> bool:
+    return type(value) is dict and values.is_json and all(type(key) is str for key in value)
+
+
 def _call(function: Callable[..., object], arguments: list[Any], given: int) -> object:
-    last = arguments[given - 1] if given else None
-    if given == len(arguments) and not isinstance(last, _OBJECTS):
+    last: Any = arguments[given - 1] if given else None
+    is_object = isinstance(last, _OBJECTS) or _is_json_object(last)
+    if given == len(arguments) and not is_object:
         return function(*arguments)
     required, positional, names = _signature(getattr(function, "__func__", function))
     bound = inspect.ismethod(function)
     arguments = arguments[: max(given, required - bound)]
-    if isinstance(last, _OBJECTS):
+    if is_object:
         fields = last._fields if isinstance(last, SuiteFields) else last
         options = {python_name(key): value for key, value in fields.items() if value is not None}
         # An options object becomes keyword arguments, whether or not the parameters are keyword-only.

@@ -65,6 +65,7 @@ def configure(files: list[tuple[str, str]], declarations: str, functions: list[o
     names.update(declared.get("names", {}))
     python_name.cache_clear()
     calls.results.update(declared.get("results", {}))
+    values.is_json = declared.get("json", False)
     loop.defer, values.rethrow, values.when_settled = functions
 
 

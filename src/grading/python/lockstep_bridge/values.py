@@ -11,7 +11,10 @@ from collections import abc
 from functools import cache
 from typing import Any
 
+from lockstep.web import Response
+
 from .exceptions import describe_exception
+from .http import decode_request, encode_response
 from .loop import loop
 from .members import missing_attribute, shape_of
 from .names import python_name, suite_name
@@ -33,6 +36,7 @@ _UNCHANGED = frozenset({str, int, bool})
 # What the kata declares.
 records: list[Any] = []
 parameters: dict[str, list[str]] = {}
+is_json = False
 
 
 def ask(handle: int, owner: int, arguments: object) -> Any:
@@ -113,7 +117,10 @@ class SuiteObject(SuiteValue):
 
 
 class SuiteData(dict[str, Any]):
-    """A copy of a plain object. While it is unchanged, it returns to the suite as that object."""
+    """A copy of a plain object with its identity: it can be a key, and returns as that object if unchanged.
+
+    A kata that declares `json` gets ordinary dicts instead.
+    """
 
     def __init__(self, origin: SuiteValue, fields: dict[str, Any]) -> None:
         super().__init__(fields)
@@ -181,35 +188,40 @@ def _plain(content: Any) -> object:
         released.append(handle)
         return record(**dict(zip(map(python_name, keys), values, strict=True)))
     fields = dict(zip(keys, values, strict=True))
-    if not any(map(callable, values)):
+    if any(map(callable, values)):
+        result = SuiteFields(handle)
+        result._fields = fields
+        return result
+    if not is_json:
         return SuiteData(SuiteValue(handle), fields)
-    result = SuiteFields(handle)
-    result._fields = fields
-    return result
+    released.append(handle)
+    return fields
 
 
-def _promise(handle: int) -> object:
-    """A coroutine, as from an `async def`. A future would let code pass that awaits one call twice."""
-    future = loop.create_future()
+class _Promise:
+    """Receives the outcome of a suite's promise."""
 
-    async def result() -> object:
-        return await future
+    def __init__(self, handle: int) -> None:
+        self._future = loop.create_future()
+        when_settled(SuiteValue(handle), self._resolve, self._reject)
 
-    def resolve(value: object = None) -> None:
-        if not future.done():
-            future.set_result(value)
+    async def result(self) -> object:
+        """A coroutine, as from an `async def`. A future would let code pass that awaits one call twice."""
+        return await self._future
 
-    def reject(error: Any = None) -> None:
-        if future.done():
+    result.__qualname__ = "a function of the test"  # For the warning about a forgotten `await`.
+
+    def _resolve(self, value: object = None) -> None:
+        if not self._future.done():
+            self._future.set_result(value)
+
+    def _reject(self, error: Any = None) -> None:
+        if self._future.done():
             return
         try:
             rethrow(error)
         except Exception as exception:
-            future.set_exception(exception)
-
-    when_settled(SuiteValue(handle), resolve, reject)
-    result.__qualname__ = "a function of the test"  # For the warning about a forgotten `await`.
-    return result()
+            self._future.set_exception(exception)
 
 
 _DECODERS: dict[str, abc.Callable[[Any], object]] = {
@@ -219,7 +231,8 @@ _DECODERS: dict[str, abc.Callable[[Any], object]] = {
     "function": SuiteFunction,
     "object": SuiteObject,
     "bytes": SuiteBytes,
-    "promise": _promise,
+    "promise": lambda handle: _Promise(handle).result(),
+    "request": decode_request,
     "map": dict,
     "set": set,
     "plain": _plain,
@@ -281,6 +294,8 @@ def encode(value: Any, declared: str | None = None) -> object:
         return {"null": 0} if declared == "null" else None
     if cls is list or cls is tuple:
         return [item if type(item) in _UNCHANGED else encode(item) for item in value]
+    if cls is dict:
+        return _encode_mapping(value, declared)
     if _is_data(cls):
         fields = {}
         for name, key in fields_of(cls):
@@ -293,6 +308,8 @@ def encode(value: Any, declared: str | None = None) -> object:
         return {"own": value._handle}
     if cls is SuiteData and repr(value) == value._before:
         return encode(value._origin)
+    if isinstance(value, Response):
+        return {"response": encode_response(value)}
     if isinstance(value, enum.Enum):
         return encode(value.value)
     if isinstance(value, BaseException):
@@ -305,13 +322,19 @@ def encode(value: Any, declared: str | None = None) -> object:
     # A learner's class may inherit from a collection, and still has methods that the suite calls.
     if cls.__module__ in ("builtins", "collections", "itertools") or cls is SuiteData:
         if isinstance(value, abc.Mapping):
-            is_map = declared == "Map" or not all(type(key) is str for key in value)
-            return {"map" if is_map else "plain": [encode(pair) for pair in value.items()]}
+            return _encode_mapping(value, declared)
         if isinstance(value, abc.Iterable):
             items = [encode(item) for item in value]
             tag = {set: "set", frozenset: "set", bytes: "bytes", bytearray: "bytes"}.get(cls)
             return {tag: items} if tag else items
     return {"object": [hold(value), shape_of(cls, tuple(getattr(value, "__dict__", ())))]}
+
+
+def _encode_mapping(mapping: abc.Mapping[Any, Any], declared: str | None) -> object:
+    if declared == "Map" or not all(type(key) is str for key in mapping):
+        return {"map": [encode(pair) for pair in mapping.items()]}
+    none = "null" if is_json else None
+    return {"plain": [[key, encode(item, none)] for key, item in mapping.items()]}
 
 
 def _starter(function: object, awaitable: Any, declared: str | None) -> abc.Callable[[Any, Any], None]:

@@ -78,7 +78,7 @@ export function createTranslator(
   return { wording, sentences, translate };
 }
 
-function locate(failure: Failure, files: Files): Failure {
+export function locate(failure: Failure, files: Files): Failure {
   const file = failure.location?.file.replace(`${workspaceDir}/`, '') ?? '';
   const location = failure.location && Object.hasOwn(files, file) ? { ...failure.location, file } : undefined;
   return { ...failure, location: location ?? lastCalled(failure.story ?? [], files) };

@@ -15,6 +15,7 @@ from types import FunctionType, MethodType, NoneType, SimpleNamespace
 from typing import Any, NamedTuple, cast
 
 from lockstep.env import Env, Storage
+from lockstep.web import Headers, Request, Response
 
 from ..values import SuiteBytes, SuiteData, SuiteFunction, SuiteValue
 from .classes import Layout, is_learners, members_named, name_of
@@ -164,12 +165,18 @@ _TEXT_READERS: list[tuple[Any, Reader]] = [
 
 def _object_reader(cls: type) -> Reader:
     name = "dict" if cls is SuiteData else name_of(cls)
-    has_fields = is_learners(cls) or issubclass(cls, (SimpleNamespace, UserDict, UserList, ChainMap))
+    has_fields = is_learners(cls) or issubclass(
+        cls, (SimpleNamespace, UserDict, UserList, ChainMap, Response)
+    )
     fields: Callable[[object], dict[str, Any]] = Layout(cls).fields if has_fields else lambda _: {}
     if cls is tuple:
         return _read_tuple
     if cls is Env:
         return _read_env
+    if cls is Request:
+        return _read_request
+    if cls is Headers:
+        return _read_headers
     if cls is Storage:
         return _read_storage
     if issubclass(cls, tuple) and (names := _tuple_fields(cls)):
@@ -220,6 +227,17 @@ def _ordered_items(value: Any) -> Iterable[tuple[Any, Any]]:
 
 def _read_env(env: Env) -> Contents:
     return Contents("object", "Env", {"id": env.id, "peers": env.peers, "storage": env.storage})
+
+
+def _read_request(request: Request) -> Contents:
+    body_name = "body" if request._incoming is None else "body so far"
+    body = b"".join(request._received)
+    fields = {"method": request.method, "url": request.url, body_name: body, "headers": request.headers}
+    return Contents("object", "Request", fields)
+
+
+def _read_headers(headers: Headers) -> Contents:
+    return Contents("map", "Headers", {}, headers._values.items(), len(headers._values))
 
 
 def _read_storage(storage: Storage) -> Contents:
