@@ -116,7 +116,7 @@ it(
 
 it(
   'changesSince returns a new array',
-  { tags: ['edge'] },
+  { tags: ['edge', 'javascript'] },
   story('Modifying the result must not change the server’s history.', (s) => {
     const { server: hub } = server(s, 'abc');
     hub.receive(submission('ann', 1, 0, 'x', 3));
