@@ -133,3 +133,24 @@ test('a WebContainer serves the same code over HTTP, with a preview that follows
     await host.close();
   }
 });
+
+test('requests reach a handler in Python, whose exceptions name their line @main', async ({ page }) => {
+  await openKata(page, 'url-shortener/python');
+  await page.getByRole('tab', { name: 'Requests' }).click();
+  await send(page);
+  await expect(latestExchange(page)).toContainText('201 Created');
+  await send(page, 'GET', '/api/links/{{code}}');
+  await expect(latestExchange(page)).toContainText('200 OK');
+
+  const raising = `class App:
+    def __init__(self, env): pass
+    async def fetch(self, request):
+        print("looking for", request.path)
+        return {}[request.path]
+`;
+  await fillEditor(page, raising);
+  await send(page, 'GET', '/guide');
+  await expect(latestExchange(page)).toContainText("KeyError: '/guide'");
+  await expect(latestExchange(page)).toContainText('app.py, line 5');
+  await expect(latestExchange(page).locator('.console')).toContainText('looking for /guide');
+});

@@ -1,4 +1,5 @@
 /** Converts requests and responses for `lockstep_bridge/http.py`. Bytes cross as text, one character for each. */
+import { bodyOf } from '../steps/javascript/http.ts';
 
 type HeaderList = [name: string, value: string][];
 
@@ -11,9 +12,10 @@ export type ResponseParts = [status: number, headers: HeaderList, body: string];
 export const isRequest = (value: object): value is Request =>
   Reflect.get(value, Symbol.toStringTag) === 'Request';
 
-export function requestParts(request: Request): [string, string, HeaderList, ReadChunk | undefined] {
+/** What `decode_request` takes. */
+export function requestParts(request: Request): unknown[] {
   const read = request.body === null ? undefined : chunkReader(request);
-  return [request.method, request.url, [...request.headers], read];
+  return [request.method, request.url, [...request.headers], read, bodyOf(request)];
 }
 
 function chunkReader(request: Request): ReadChunk {

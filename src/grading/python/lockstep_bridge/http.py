@@ -6,13 +6,15 @@ from typing import Any
 from lockstep.web import Request, Response
 
 
-class _Upload:
+class Upload:
     """The chunks of a body, each read from the suite's stream only when it is needed."""
 
-    def __init__(self, read: Callable[[], Awaitable[str | None]]) -> None:
+    def __init__(self, read: Callable[[], Awaitable[str | None]], text: str | None) -> None:
         self._read = read
+        self.text = text
+        """The whole body, for the stepper. Known only while steps are recorded, and not for a stream."""
 
-    def __aiter__(self) -> "_Upload":
+    def __aiter__(self) -> "Upload":
         return self
 
     async def __anext__(self) -> bytes:
@@ -26,8 +28,8 @@ class _Upload:
 
 
 def decode_request(content: list[Any]) -> Request:
-    method, url, headers, read = content
-    return Request(method, url, dict(headers), _Upload(read) if read else b"")
+    method, url, headers, read, text = content
+    return Request(method, url, dict(headers), Upload(read, text) if read else b"")
 
 
 def encode_response(response: Response) -> list[object]:

@@ -17,6 +17,7 @@ from typing import Any, NamedTuple, cast
 from lockstep.env import Env, Storage
 from lockstep.web import Headers, Request, Response
 
+from ..http import Upload
 from ..values import SuiteBytes, SuiteData, SuiteFunction, SuiteValue
 from .classes import Layout, is_learners, members_named, name_of
 
@@ -230,8 +231,10 @@ def _read_env(env: Env) -> Contents:
 
 
 def _read_request(request: Request) -> Contents:
-    body_name = "body" if request._incoming is None else "body so far"
-    body = b"".join(request._received)
+    incoming = request._incoming
+    whole = incoming.text if type(incoming) is Upload else None
+    body = b"".join(request._received) if whole is None else whole.encode(errors="replace")
+    body_name = "body so far" if incoming is not None and whole is None else "body"
     fields = {"method": request.method, "url": request.url, body_name: body, "headers": request.headers}
     return Contents("object", "Request", fields)
 
