@@ -79,15 +79,16 @@ test('reports a missing engine', async ({ containerPage, page }) => {
   expect(await containerPage.frames()).toBe(0);
 });
 
-test('fails to boot if a smoke test does not run in the container', async ({ containerPage, page }) => {
+test('reports a smoke test that does not run in the container', async ({ containerPage, page }) => {
   const host = await containerPage.open();
   await page.route('**/engine/node.mjs', (route) =>
     route.fulfill({ body: 'console.log("no"); process.exit(3);' }),
   );
   const status = await containerPage.boot();
-  expect(status).toMatchObject({ state: 'failed', problem: 'refused', canRetry: false });
-  expect(status).toHaveProperty('reason', expect.stringContaining('exited with code 3: no'));
-  expect(await containerPage.frames()).toBe(0);
+  expect(status).toEqual({
+    state: 'ready',
+    gradingProblem: expect.stringContaining('exited with code 3: no'),
+  });
   await expect.poll(host.containers).toMatchObject([{ processes: 0 }]);
 });
 
@@ -96,11 +97,11 @@ for (const [fault, title] of [
   ['loses-locations', 'locates an error'],
   ['loses-rejections', 'reports an unhandled rejection'],
 ] as const) {
-  test(`fails to boot a container that ${fault.replace('-', ' ')} @slow`, async ({ containerPage }) => {
+  test(`finds the fault of a container that ${fault.replace('-', ' ')} @slow`, async ({ containerPage }) => {
     await containerPage.open({ fault: () => fault });
     expect(await containerPage.boot()).toMatchObject({
-      state: 'failed',
-      reason: expect.stringContaining(title),
+      state: 'ready',
+      gradingProblem: expect.stringContaining(title),
     });
   });
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { test as base, expect, type Page } from '@playwright/test';
+import { deferred } from '../../src/kit/promises.ts';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
 import { axeViolations } from '../support/axe.ts';
 import { runDiagnostics } from '../support/diagnostics.ts';
@@ -31,7 +32,7 @@ async function openWithContainer(page: Page, code: string): Promise<void> {
 }
 
 for (const fault of ['miscounts', 'crashes', 'hangs'] as const) {
-  test(`a container that ${fault} does not fail a correct solution, and is not used again${fault === 'miscounts' ? '' : ' @slow'}`, async ({
+  test(`a container that ${fault} does not fail a correct solution, and is not used again on this page${fault === 'miscounts' ? '' : ' @slow'}`, async ({
     page,
     standIn,
   }) => {
@@ -40,13 +41,55 @@ for (const fault of ['miscounts', 'crashes', 'hangs'] as const) {
     await submit(page);
     await expect(verdictOn(page)).toContainText(/All 5 stages passed.*in a Web Worker.*disagreed/);
 
+    standIn.fault = undefined;
+    await submit(page);
+    await expect(verdictOn(page)).toContainText(/in a Web Worker.*until you reload/);
+
     await openKata(page);
     await expect(verdictOn(page)).toContainText(/All 5 stages passed.*in a Web Worker/);
-    await expect(page.getByLabel('Runtime')).toHaveValue('worker');
-    await submit(page);
-    await expect(page.locator('.runtime option[value="webcontainer"]')).toHaveText('WebContainer');
+    await expect(page.getByLabel('Runtime')).toHaveValue('auto');
   });
 }
+
+test('Submit waits for a selected WebContainer, and offers the Worker meanwhile @main', async ({
+  page,
+  standIn,
+}) => {
+  const boot = deferred<undefined>();
+  await page.route(`${standIn.host.origin}/headless*`, (route) => boot.promise.then(() => route.fallback()));
+  await openKata(page);
+  await submit(page);
+  await expect(verdictOn(page)).toContainText(/in a Web Worker.*still starting/);
+
+  await page.getByLabel('Runtime').selectOption('webcontainer');
+  const submitButton = page.getByRole('button', { name: 'Submit', exact: true });
+  await submitButton.click();
+  await page.getByRole('button', { name: 'Use a Web Worker for this run' }).click();
+  await expect(verdictOn(page)).toContainText(/in a Web Worker.*still starting/);
+
+  await submitButton.click();
+  await expect(verdictOn(page)).toContainText('Waiting for the WebContainer to start');
+  boot.resolve(undefined);
+  await expect(verdictOn(page)).toContainText('Vitest in a WebContainer');
+  await expect(verdictOn(page)).not.toContainText('Web Worker');
+});
+
+test('a container that fails its smoke test gives no verdict, but has a terminal @slow', async ({
+  page,
+  standIn,
+}) => {
+  test.skip(process.platform === 'win32', 'The stand-in’s shell needs a POSIX shell and process groups.');
+  standIn.fault = 'loses-locations';
+  await openKata(page);
+  await page.getByLabel('Runtime').selectOption('webcontainer');
+  await submit(page);
+  await expect(verdictOn(page)).toContainText(/in a Web Worker.*wrong results.*locates an error/);
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await page.locator('.xterm').click();
+  await expect(page.locator('.xterm-rows')).toContainText('~/lru-cache $');
+  await page.keyboard.type('node -p "1200 + 34"\n');
+  await expect(page.locator('.xterm-rows')).toContainText('1234');
+});
 
 test('Run is confirmed too, and a failure that the Worker confirms keeps the container @slow', async ({
   page,

@@ -11,19 +11,31 @@ export interface RuntimeStatus {
   reason?: string;
   /** Whether another boot can succeed without reloading the page. */
   canRetry?: boolean;
+  /** Why a WebContainer that is ready gives no verdicts. */
+  gradingProblem?: string | undefined;
 }
 
-/** The runtime for the next run. `note` explains why it is not the preferred one. */
+/** The runtime for the next run. `note` explains why it is the Worker, unless the learner has selected that. */
 export interface RuntimeChoice {
   runtime: Runtime;
   note?: string;
 }
 
-/** Long enough for a first visit on a slow connection. The Worker grades in the meantime. */
+/** Long enough for a first visit on a slow connection. */
 const bootTimeoutMs = 60_000;
 
-const fallbackNote =
-  'Your code ran in a Web Worker instead of a WebContainer, which does not affect the result.';
+/** Why a run used the Worker. */
+export const workerNotes = {
+  booting: 'A Web Worker ran the tests, because the WebContainer was still starting.',
+  off: 'A Web Worker ran the tests. On this device, a WebContainer starts only if you select it under “Runtime”.',
+  shell: 'A Web Worker ran the tests, because the terminal is using the WebContainer.',
+  rerun: 'A test did not pass in the WebContainer, so a Web Worker ran the tests again.',
+  disagreed:
+    'The WebContainer and the Web Worker disagreed about a test, so “Automatic” uses the Web Worker until you reload this page.',
+  failed: (reason: string): string => `A Web Worker ran the tests. ${reason}`,
+  faulty: (problem: string): string =>
+    `A Web Worker ran the tests, because this WebContainer could give wrong results. ${problem}`,
+};
 
 let boot: WebContainerBoot | undefined;
 
@@ -33,8 +45,8 @@ const pageBoot = (): WebContainerBoot => {
 };
 
 /**
- * Boots a WebContainer in the background after `begin`, if `shouldBoot` allows it. `choose` never waits for it. The
- * Worker's engine loads on first use, unless the caller has warmed it.
+ * Boots a WebContainer in the background after `begin`, if `shouldBoot` allows it. The Worker's engine loads
+ * on first use, unless the caller has warmed it.
  */
 export function prepareRuntimes(preference: RuntimePreference) {
   const worker = workerRuntime();
@@ -44,7 +56,8 @@ export function prepareRuntimes(preference: RuntimePreference) {
     begin(): void {
       if (shouldBoot(preference)) container.start();
     },
-    choose: (): RuntimeChoice => chooseRuntime(preference, container, worker),
+    choose: (hasDisagreed: boolean): RuntimeChoice =>
+      chooseRuntime({ preference, hasDisagreed }, container, worker),
     /** The runtime for hosting a server; `undefined` if a WebContainer is wanted but not ready. */
     place: (name: 'worker' | 'webcontainer'): ServerRuntime | undefined =>
       name === 'worker' ? worker : container.runtime(),
@@ -59,24 +72,32 @@ export function prepareRuntimes(preference: RuntimePreference) {
   };
 }
 
-/** Never waits for a WebContainer: falls back to the Worker, with a note if the learner expected otherwise. */
+interface Circumstances {
+  preference: RuntimePreference;
+  /** Whether the Worker has contradicted a verdict of the page's WebContainer. */
+  hasDisagreed: boolean;
+}
+
+/** The runtime for a run that starts now. */
 export function chooseRuntime(
-  preference: RuntimePreference,
+  { preference, hasDisagreed }: Circumstances,
   container: Pick<WebContainerBoot, 'status' | 'hasShell'> & { runtime(): Runtime | undefined },
   worker: Runtime,
 ): RuntimeChoice {
   if (preference === 'worker') return { runtime: worker };
-  // A shell can kill any process in its container, and a stuck test would restart the container under the shell.
-  if (preference === 'auto' && container.hasShell()) return { runtime: worker };
-  const ready = container.runtime();
-  if (ready) return { runtime: ready };
+  const fallBack = (note: string): RuntimeChoice => ({ runtime: worker, note });
   const status = container.status();
-  if (status.state === 'failed') return { runtime: worker, note: `${fallbackNote} ${status.reason}` };
-  if (preference === 'auto') return { runtime: worker };
-  return { runtime: worker, note: 'The WebContainer is still starting, so this run did not use it.' };
+  if (status.state === 'failed') return fallBack(workerNotes.failed(status.reason));
+  if (status.state !== 'ready') return fallBack(workerNotes[status.state]);
+  if (status.gradingProblem !== undefined) return fallBack(workerNotes.faulty(status.gradingProblem));
+  if (preference === 'auto' && hasDisagreed) return fallBack(workerNotes.disagreed);
+  // A shell can kill any process in its container, and a stuck test would restart the container under the shell.
+  if (preference === 'auto' && container.hasShell()) return fallBack(workerNotes.shell);
+  return { runtime: container.runtime() ?? worker };
 }
 
 const statusOf = (status: BootStatus): RuntimeStatus => ({
   webcontainer: status.state,
+  ...(status.state === 'ready' && { gradingProblem: status.gradingProblem }),
   ...(status.state === 'failed' && { reason: status.reason, canRetry: status.canRetry }),
 });

@@ -33,6 +33,12 @@ const versionOf = (name: string): string =>
   (JSON.parse(readFileSync(join(packageFolder(name), 'package.json'), 'utf8')) as { version: string })
     .version;
 
+/**
+ * The version of Vite that Vitest uses in the folder. Vite 8 needs Rolldown, whose WebAssembly build has repeatedly
+ * failed in WebContainers (https://github.com/stackblitz/webcontainer-core/issues/2167).
+ */
+const viteVersion = '7.3.8';
+
 /** The runner needs none of the dependencies. They are for learners who want Vitest's or TypeScript's own tools. */
 export function packageJson({ kata, language, program }: Manifest, runnable = false): string {
   const runner = `node ${folderPaths.launcher}`;
@@ -52,6 +58,7 @@ export function packageJson({ kata, language, program }: Manifest, runnable = fa
         'fast-check': versionOf('fast-check'),
         lockstep: 'file:./.lockstep/kit',
         typescript: versionOf('typescript'),
+        vite: viteVersion,
         vitest: versionOf('vitest'),
       },
     }),

@@ -29,12 +29,12 @@ const probes = {
   'Verdicts on an endless loop': `it('loops', () => { for (;;); }); it('runs afterwards', () => {});`,
 };
 
-/** Boots a container and runs every check in it. Unlike a kata's page, it continues after a failed smoke test. */
+/** Boots a container and runs every check in it. */
 export async function runChecks(slugs: DiagnosedKatas, check: Check): Promise<void> {
   let container: BootedContainer | undefined;
   await check('Boot', async () => {
     const options = { engineUrl: gradingUrls.nodeEngineUrl, timeoutMs: 120_000 };
-    container = await bootWebContainer(options, () => Promise.resolve());
+    container = await bootWebContainer(options);
   });
   if (!container) return;
   const booted = container;

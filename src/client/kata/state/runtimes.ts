@@ -1,7 +1,8 @@
-import { effect, signal, type ReadonlySignal, type Signal } from '@preact/signals';
+import { computed, effect, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { WebContainer } from '@webcontainer/api';
 import type { Kata } from '../../../domain/kata/kata.ts';
-import { prepareRuntimes, type RuntimeStatus } from '../../../grading/runtimes/choose.ts';
+import type { Report } from '../../../domain/report.ts';
+import { prepareRuntimes, workerNotes, type RuntimeStatus } from '../../../grading/runtimes/choose.ts';
 import { grade } from '../../../grading/core/grade.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import type { ServerRuntime } from '../../../grading/core/serve-protocol.ts';
@@ -11,6 +12,7 @@ import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { mayBoot, type RuntimePreference } from '../../../grading/runtimes/webcontainer/permission.ts';
 import { jsonItem } from '../../../browser/storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../../ui/persisted-signal.ts';
+import { createBootWait, type BootWait } from './boot-wait.ts';
 
 export const runtimePreferences: readonly RuntimePreference[] = ['auto', 'worker', 'webcontainer'];
 
@@ -21,13 +23,16 @@ export interface Runtimes {
   status: ReadonlySignal<RuntimeStatus>;
   /** Signals that the learner has started to work. The WebContainer's host is not contacted before that. */
   begin(): void;
-  choose(): Runtime;
+  /** The runtime for a run. If the learner has selected the WebContainer, it waits for the boot. */
+  choose(run: AbortSignal): Promise<Runtime>;
+  /** While a run waits for the boot: starts it in the Worker instead. */
+  skipBoot: BootWait['skip'];
   /** Grades in the chosen runtime. Under `auto`, the Worker confirms a WebContainer's failures. */
   grade: typeof grade;
   /** Whether the untimed run for a `debugger` statement is in progress. */
   isDebugging: ReadonlySignal<boolean>;
-  /** Why the verdict did not come from a WebContainer. Shown only once per visit. */
-  note: ReadonlySignal<string | undefined>;
+  /** Why a report of this visit did not come from a WebContainer. */
+  noteOn(report: Report): string | undefined;
   /** The runtime for the learner's server, if it is available now. */
   place(name: 'worker' | 'webcontainer'): ServerRuntime | undefined;
   /** Boots a WebContainer for the terminal, whichever runtime is preferred for grading. */
@@ -36,8 +41,8 @@ export interface Runtimes {
   openForShell(): WebContainer | undefined;
 }
 
-const disagreementNote =
-  'The WebContainer and the Web Worker disagreed about this code, so this is the Web Worker’s verdict. From now on, the Web Worker runs your code; you can change that under “Runtime”.';
+/** Identifies a report, also after it was stored. A run's ID alone repeats in every visit. */
+const keyOf = ({ run, durationMs }: Report): string => `${run} ${String(durationMs)}`;
 
 /**
  * Prepares the preferred runtime in the background, if the kata supports it: when the learner starts to work, and
@@ -61,20 +66,27 @@ export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
     if (isStarted.value) prepared.begin();
     return prepared.status((next) => (status.value = next));
   });
-  const note = signal<string | undefined>();
-  let isNoteShown = false;
-  const gradeAndConfirm = confirmingFailures(workerRuntime(), () => {
-    // The preference is stored, so later pages do not boot a container either.
-    preference.value = 'worker';
-    note.value = disagreementNote;
-  });
-  const gradeTimed: typeof grade = (request, runtime, ...rest) => {
+  const isSelected = computed(() => hasContainer && preference.value === 'webcontainer');
+  const bootWait = createBootWait(
+    computed(() => isSelected.value && status.value.webcontainer === 'booting'),
+  );
+  const notes = new Map<string, string | undefined>();
+  let choiceNote: string | undefined;
+  // It is not stored: the cause may be one slow run, or something that only this kata does.
+  let hasDisagreed = false;
+  const gradeAndConfirm = confirmingFailures(workerRuntime(), () => (hasDisagreed = true));
+  const gradeTimed: typeof grade = async (request, runtime, ...rest) => {
     const mustConfirm = runtime.name === 'webcontainer' && preference.value === 'auto';
-    return (mustConfirm ? gradeAndConfirm : grade)(request, runtime, ...rest);
+    const report = await (mustConfirm ? gradeAndConfirm : grade)(request, runtime, ...rest);
+    const rerunNote = hasDisagreed ? workerNotes.disagreed : workerNotes.rerun;
+    if (report.runtime === 'worker' && !report.death)
+      notes.set(keyOf(report), mustConfirm ? rerunNote : choiceNote);
+    return report;
   };
   const isDebugging = signal(false);
   return {
-    note,
+    noteOn: (report) => notes.get(keyOf(report)),
+    skipBoot: bootWait.skip,
     grade: debuggingFirst(gradeTimed, workerRuntime(), (value) => (isDebugging.value = value)),
     isDebugging,
     hasContainer,
@@ -83,11 +95,12 @@ export function openRuntimes({ runtimes }: Pick<Kata, 'runtimes'>): Runtimes {
     begin,
     startContainer: () => prepared.startContainer(),
     openForShell: () => prepared.openForShell(),
-    choose() {
+    async choose(run) {
       begin();
-      const choice = prepared.choose();
-      note.value = isNoteShown ? undefined : choice.note;
-      isNoteShown ||= choice.note !== undefined;
+      if (isSelected.value && status.value.canRetry) prepared.startContainer();
+      await bootWait.wait(run);
+      const choice = prepared.choose(hasDisagreed);
+      choiceNote = choice.note;
       return choice.runtime;
     },
     place(name) {

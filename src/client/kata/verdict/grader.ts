@@ -19,7 +19,7 @@ export interface GraderOptions {
   limits: Limits;
   kataVersion: number;
   /** Rejects with a message for the learner. */
-  chooseRuntime: () => Runtime | Promise<Runtime>;
+  chooseRuntime: (run: AbortSignal) => Runtime | Promise<Runtime>;
   /** Rejects with a message for the learner. */
   hiddenSuites: () => Promise<StageSuite[]>;
   now: () => number;
@@ -45,7 +45,7 @@ export function createGrader(options: GraderOptions): Grader {
       const run = new AbortController();
       current = run;
       const request = await requestFor(kind, files, options, only);
-      const runtime = await options.chooseRuntime();
+      const runtime = await options.chooseRuntime(run.signal);
       if (run.signal.aborted) return undefined;
       const report = await options.grade(
         request,

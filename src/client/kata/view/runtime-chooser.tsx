@@ -12,6 +12,8 @@ const names: Record<RuntimePreference, string> = {
 /** Selects the runtime, and shows the WebContainer's status. */
 export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspace }) {
   if (!runtimes.hasContainer) return null;
+  const { webcontainer, gradingProblem } = runtimes.status.value;
+  const state = gradingProblem === undefined ? webcontainer : 'faulty';
   return (
     <span class="runtime">
       <label>
@@ -27,30 +29,34 @@ export function RuntimeChooser({ workspace: { runtimes } }: { workspace: Workspa
           {runtimePreferences.map((preference) => (
             <option key={preference} value={preference}>
               {names[preference]}
-              {preference === 'webcontainer' && stateSuffixes[runtimes.status.value.webcontainer]}
+              {preference === 'webcontainer' && stateSuffixes[state]}
             </option>
           ))}
         </select>
       </label>
       {/* Sighted users see this in the list and with each verdict. */}
       <span class="visually-hidden" role="status">
-        {announcements[runtimes.status.value.webcontainer]}
+        {announcements[state]}
       </span>
     </span>
   );
 }
 
-const stateSuffixes: Record<RuntimeStatus['webcontainer'], string> = {
+type ContainerState = RuntimeStatus['webcontainer'] | 'faulty';
+
+const stateSuffixes: Record<ContainerState, string> = {
   off: '',
   booting: ', starting',
   ready: ', ready',
+  faulty: ', terminal only',
   failed: ', not available',
 };
 
-/** The reason for a failed boot is shown with the first verdict. */
-const announcements: Record<RuntimeStatus['webcontainer'], string> = {
+/** The reason for a failed boot is shown with each verdict. */
+const announcements: Record<ContainerState, string> = {
   off: '',
   booting: 'WebContainer is starting',
   ready: 'WebContainer is ready',
+  faulty: 'WebContainer can run the terminal, but not the tests',
   failed: 'WebContainer is not available',
 };

@@ -6,12 +6,13 @@ import { createWebContainerBoot } from './boot-status.ts';
 import type { BootStatus } from './boot-status.ts';
 
 /** Boots that the test settles by hand, and the states that were reported. */
-function prepare() {
+function prepare(smokeTest = (): Promise<void> => Promise.resolve()) {
   const calls: { options: BootOptions; resolve(container: Booted): void; reject(error: unknown): void }[] =
     [];
   const boot = createWebContainerBoot(
     { engineUrl: '/engine.mjs', timeoutMs: 1_000 },
     (options) => new Promise((resolve, reject) => calls.push({ options, resolve, reject })),
+    smokeTest,
   );
   const states: BootStatus['state'][] = [];
   boot.subscribe(({ state }) => states.push(state));
@@ -31,6 +32,17 @@ it('boots once, in the background, and then has a runtime', async () => {
   await settled();
   boot.start();
   expect([calls.length, boot.runtime()?.name, states]).toEqual([1, 'webcontainer', ['booting', 'ready']]);
+});
+
+it('keeps a container that fails its smoke test for the shell', async () => {
+  const { boot, calls } = prepare(() => Promise.reject(new Error('no timers')));
+  const booted = container();
+  boot.start();
+  calls[0]?.resolve(booted);
+  await settled();
+  expect(boot.status()).toEqual({ state: 'ready', gradingProblem: 'no timers' });
+  expect(boot.openForShell()).toBe(booted);
+  expect(booted.teardown).not.toHaveBeenCalled();
 });
 
 it('reports why it failed, and can be restarted', async () => {

@@ -4,10 +4,15 @@ import { bootWebContainer } from './boot.ts';
 import type { BootedContainer, BootOptions } from './boot.ts';
 import { createWebContainerRuntime } from './runtime.ts';
 import type { WebContainerRuntime } from './runtime.ts';
+import { runSmokeTest } from './smoke-test.ts';
 
-/** The state of the page's WebContainer. `reason` is shown to the learner. */
+/**
+ * The state of the page's WebContainer. `reason` and `gradingProblem` are shown to the learner. A container with a
+ * `gradingProblem` has failed its smoke test: it must give no verdict, but can still run a shell.
+ */
 export type BootStatus =
-  | { state: 'off' | 'booting' | 'ready' }
+  | { state: 'off' | 'booting' }
+  | { state: 'ready'; gradingProblem?: string }
   | { state: 'failed'; problem: BootProblem; reason: string; canRetry: boolean };
 
 /** The page's WebContainer, which boots in the background. */
@@ -33,6 +38,7 @@ type Boot = (options: BootOptions) => Promise<BootedContainer>;
 export function createWebContainerBoot(
   options: Omit<BootOptions, 'signal'>,
   boot: Boot = bootWebContainer,
+  smokeTest: typeof runSmokeTest = runSmokeTest,
 ): WebContainerBoot {
   let status: BootStatus = { state: 'off' };
   let runtime: WebContainerRuntime | undefined;
@@ -51,9 +57,10 @@ export function createWebContainerBoot(
     dispose = () => controller.abort();
     setStatus({ state: 'booting' });
     boot({ ...options, signal: controller.signal }).then(
-      (container) => {
+      async (container) => {
+        const gradingProblem = await findGradingProblem(container);
         if (controller.signal.aborted) container.teardown();
-        else open(container);
+        else open(container, gradingProblem);
       },
       (error: unknown) => {
         if (controller.signal.aborted) return;
@@ -63,7 +70,13 @@ export function createWebContainerBoot(
     );
   };
 
-  const open = (container: BootedContainer): void => {
+  const findGradingProblem = (container: BootedContainer): Promise<string | undefined> =>
+    smokeTest(createWebContainerRuntime(container)).then(
+      () => undefined,
+      (error: unknown) => (error as Error).message,
+    );
+
+  const open = (container: BootedContainer, gradingProblem: string | undefined): void => {
     const current = createWebContainerRuntime(container, () => {
       close();
       begin();
@@ -77,7 +90,7 @@ export function createWebContainerBoot(
       const { problem, message: reason } = toBootError(message);
       setStatus({ state: 'failed', problem, reason, canRetry: true });
     });
-    setStatus({ state: 'ready' });
+    setStatus({ state: 'ready', ...(gradingProblem !== undefined && { gradingProblem }) });
   };
 
   const close = (): void => {

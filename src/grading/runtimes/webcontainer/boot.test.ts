@@ -3,7 +3,6 @@ import { deferred } from '../../../kit/promises.ts';
 
 const client = vi.hoisted(() => ({ WebContainer: { boot: vi.fn() }, configureAPIKey: vi.fn() }));
 vi.mock('@webcontainer/api', () => client);
-vi.mock('./smoke-test.ts', () => ({ runSmokeTest: vi.fn() }));
 vi.mock('./permission.ts', () => ({ apiKey: 'the key' }));
 
 beforeEach(() => {
@@ -45,25 +44,24 @@ async function openPage(reachable = ['/engine.js', '/headless']) {
     return container.promise;
   });
   const { bootWebContainer } = await import('./boot.ts');
-  const smokeTest = vi.fn();
   return {
     frame,
-    smokeTest,
     /** Resolves to the container or the error. `meanwhile` runs once the frame is in the page. */
     async boot(meanwhile?: () => unknown, signal?: AbortSignal): Promise<unknown> {
       const options = { engineUrl: '/engine.js', timeoutMs: 20_000, signal };
-      const outcome = bootWebContainer(options, smokeTest).catch((error: unknown) => error);
+      const outcome = bootWebContainer(options).catch((error: unknown) => error);
       await vi.dynamicImportSettled();
       await meanwhile?.();
       return outcome;
     },
     load: () => document.dispatchEvent(Object.defineProperty(new Event('load'), 'target', { value: frame })),
-    answer(): void {
+    answer(error?: Error): void {
       expect(frame.isConnected).toBe(true);
       window.dispatchEvent(
         Object.assign(new Event('message'), { data: { type: 'init' }, source: frame.contentWindow }),
       );
-      container.resolve({});
+      if (error) container.reject(error);
+      else container.resolve({});
     },
   };
 }
@@ -116,10 +114,9 @@ it('does not wait for the timeout if the frame loads an error page', async () =>
 
 it('asks for a reload after a failure that follows the handshake', async () => {
   const page = await openPage();
-  page.smokeTest.mockRejectedValue(new Error('no timers'));
-  expect(await page.boot(page.answer)).toMatchObject({
+  expect(await page.boot(() => page.answer(new Error('no memory')))).toMatchObject({
     canRetry: false,
-    message: expect.stringContaining('was: no timers'),
+    message: expect.stringContaining('was: no memory'),
   });
   expect(await page.boot()).toMatchObject({ problem: 'refused', canRetry: false });
   expect(client.WebContainer.boot).toHaveBeenCalledOnce();

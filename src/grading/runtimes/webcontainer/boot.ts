@@ -2,8 +2,7 @@ import type { WebContainer } from '@webcontainer/api';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import { BootError, toBootError } from './boot-error.ts';
 import { openContainer } from './client.ts';
-import { createWebContainerRuntime, type Container } from './runtime.ts';
-import { runSmokeTest } from './smoke-test.ts';
+import type { Container } from './runtime.ts';
 
 export type BootedContainer = WebContainer & Pick<Container, 'engine'>;
 
@@ -15,24 +14,20 @@ export interface BootOptions {
 }
 
 /**
- * Boots the page's WebContainer, fetches the engine for it and tests it. On failure,
+ * Boots the page's WebContainer and fetches the engine for it. On failure,
  * rejects with a `BootError` and leaves nothing in the page. Downloads nothing in a browser that cannot run a
  * container.
  */
-export async function bootWebContainer(
-  { engineUrl, timeoutMs, signal }: BootOptions,
-  test: typeof runSmokeTest = runSmokeTest,
-): Promise<BootedContainer> {
+export async function bootWebContainer({
+  engineUrl,
+  timeoutMs,
+  signal,
+}: BootOptions): Promise<BootedContainer> {
   checkBrowser();
   const deadline = startDeadline(timeoutMs, signal);
   try {
     const engine = await Promise.race([deadline.passed, fetchEngine(engineUrl)]);
-    const withEngine = (container: WebContainer): BootedContainer => Object.assign(container, { engine });
-    return withEngine(
-      await openContainer(deadline.passed, (container) =>
-        test(createWebContainerRuntime(withEngine(container))),
-      ),
-    );
+    return Object.assign(await openContainer(deadline.passed), { engine });
   } catch (error) {
     throw toBootError(error);
   } finally {

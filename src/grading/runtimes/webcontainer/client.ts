@@ -20,13 +20,10 @@ const silenceMs = 5_000;
 const probeMs = 5_000;
 
 /**
- * Opens and prepares the page's WebContainer. On failure, rejects with a `BootError` and removes the client's
+ * Opens the page's WebContainer. On failure, rejects with a `BootError` and removes the client's
  * hidden frame, which stops everything in it. `deadline` rejects on timeout or cancellation.
  */
-export async function openContainer(
-  deadline: Promise<never>,
-  prepare: (container: WebContainer) => Promise<void>,
-): Promise<WebContainer> {
+export async function openContainer(deadline: Promise<never>): Promise<WebContainer> {
   if (hasHandshake && frame?.isConnected === false) throw new BootError('refused').requiringReload();
   const { WebContainer } = await Promise.race([deadline, loadClient()]);
   const listeners = new AbortController();
@@ -36,9 +33,7 @@ export async function openContainer(
   if (frame?.isConnected === false) document.body.append(frame);
   pending ??= boot(WebContainer);
   try {
-    const container = await Promise.race([pending, deadline, unreachable]);
-    await Promise.race([prepare(container), deadline]);
-    return container;
+    return await Promise.race([pending, deadline, unreachable]);
   } catch (error) {
     throw await abandonBoot(toBootError(error));
   } finally {

@@ -4,7 +4,6 @@ import { grade, type GradeRequest } from '../../core/grade.ts';
 import { notRunPrefix } from '../../core/interruptions.ts';
 import type { Runtime } from '../../core/runtime.ts';
 import { ownSuites } from '../../verdict/submission.ts';
-import { BootError } from './boot-error.ts';
 
 const code = `export const answer = (): Promise<number> => new Promise((done) => setTimeout(done, 5, 42));
 export const fail = (): number => JSON.parse('');
@@ -32,7 +31,7 @@ function resultOf(test: TestReport | undefined): string {
   return `${test?.outcome ?? 'lost'}${place ? ` at ${place.file}:${String(place.line)}` : ''}`;
 }
 
-/** Rejects with a `BootError` if `runtime` would give wrong verdicts. It also warms the container up. */
+/** Rejects with the reason if `runtime` would give wrong verdicts. It also warms the container up. */
 export async function runSmokeTest(runtime: Runtime): Promise<void> {
   const suite = `import { expect, it, vi } from 'vitest';
     import { answer, fail, leak } from './code.ts';
@@ -41,15 +40,12 @@ export async function runSmokeTest(runtime: Runtime): Promise<void> {
   const failure = death ?? stages[0]?.failures[0];
   if (failure) {
     const reason = failure.message.replace(notRunPrefix, '');
-    throw new BootError('refused', `Its smoke test did not run: ${reason}`);
+    throw new Error(`Its smoke test did not run: ${reason}`);
   }
   for (const [i, [title, , expected]] of tests.entries()) {
     const test = stages[0]?.tests[i];
     if (resultOf(test) === expected) continue;
     const found = [resultOf(test), test?.failures[0]?.message].filter(Boolean).join(': ');
-    throw new BootError(
-      'refused',
-      `The result of its smoke test “${title}” was “${found}”, not “${expected}”.`,
-    );
+    throw new Error(`The result of its smoke test “${title}” was “${found}”, not “${expected}”.`);
   }
 }

@@ -9,6 +9,8 @@ const minSeconds = 2;
 export function RunProgress({ workspace }: { workspace: Workspace }) {
   const download = workspace.python?.status.value;
   if (download) return <p class="verdict">{download}</p>;
+  const skipBoot = workspace.runtimes.skipBoot.value;
+  if (skipBoot) return <BootProgress onSkip={skipBoot} />;
   if (workspace.runtimes.isDebugging.value) {
     return (
       <p class="verdict">
@@ -30,13 +32,40 @@ export function RunProgress({ workspace }: { workspace: Workspace }) {
   );
 }
 
-function Wait({ step, call }: { step: string; call: string | undefined }) {
+function BootProgress({ onSkip }: { onSkip: () => void }) {
+  const seconds = useElapsedSeconds();
+  const skip = ({ currentTarget }: { currentTarget: HTMLElement }): void => {
+    // The button is about to disappear, and would take the focus with it.
+    currentTarget.closest<HTMLElement>('[role="tabpanel"]')?.focus();
+    onSkip();
+  };
+  return (
+    <div class="verdict">
+      <p>
+        Waiting for the WebContainer to start…{' '}
+        {seconds >= minSeconds && <span class="soft">({seconds}&nbsp;s)</span>}
+      </p>
+      <p>
+        <button type="button" class="link" onClick={skip}>
+          Use a Web Worker for this run
+        </button>
+      </p>
+    </div>
+  );
+}
+
+function useElapsedSeconds(): number {
   const [seconds, setSeconds] = useState(0);
   useEffect(() => {
     const start = performance.now();
     const timer = setInterval(() => setSeconds(Math.round((performance.now() - start) / 1_000)), 1_000);
     return () => clearInterval(timer);
   }, []);
+  return seconds;
+}
+
+function Wait({ step, call }: { step: string; call: string | undefined }) {
+  const seconds = useElapsedSeconds();
   if (seconds < minSeconds) return null;
   return (
     <span class="soft">

@@ -32,7 +32,7 @@ export function VerdictLine({ workspace, running, verdict, view }: VerdictLinePr
   if (!verdict) return null;
   const { report, at } = verdict;
   const status = statusOf(report);
-  const note = workspace.runtimes.note.value;
+  const note = workspace.runtimes.noteOn(report);
   const stale = workspace.derived.stale[view].value;
   return (
     <div class="verdict">
