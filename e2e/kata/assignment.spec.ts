@@ -83,6 +83,9 @@ test('an assignment’s site has no solution or private test, and says what is c
     await page.keyboard.press('Escape');
     await fillEditor(page, await readFile(inKata('solution/bounded-queue.ts'), 'utf8'));
     await submit(page);
+    await expect(page.locator('.points')).toHaveText(
+      /^[\d.]+ of 100 points so far\. Private tests can add up to/,
+    );
     const ending = page.getByRole('region', { name: 'What next' });
     await expect(ending.getByRole('button')).toHaveText(['Hand in…']);
 

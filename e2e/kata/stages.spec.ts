@@ -40,7 +40,9 @@ test('the textbook cache passes three stages, with its edge failures folded, and
   await expect(page.locator('#stage-expire-title')).toBeInViewport();
   await expect(page.locator('[data-stage-state=evict]')).toHaveText('✓ core passed');
   await chooseFromWorkMenu(page, 'Hand in…');
-  await expect(page.getByRole('dialog')).toContainText(/did not pass \d+ edge cases/);
+  await expect(page.getByRole('dialog')).toContainText(
+    'only if all its tests pass, including the edge cases',
+  );
   await page.goto('/katas/');
   await expect(page.locator('[data-kata-progress=lru-cache]')).toContainText('3');
 });

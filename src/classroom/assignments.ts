@@ -6,12 +6,19 @@ import type { Ledger } from './results/ledger.ts';
 import type { LedgerEntry } from './results/ledger-entry.ts';
 import { openComparison } from './lms/compare-grades.ts';
 import { toRow, type GradeRow } from './row.ts';
-import { describeChanges, settingsOf, withRemembered, type Settings } from './results/settings.ts';
+import {
+  describeChanges,
+  settingsOf,
+  withRemembered,
+  type Settings,
+  weightsFor,
+} from './results/settings.ts';
 import { listUnfinished } from './shard.ts';
 import { openGradebook, type Gradebook } from './students/gradebook.ts';
 import { withTeams } from './students/roster.ts';
 import type { Student } from './students/student.ts';
 import { toExercises } from './to-exercises.ts';
+import { describePageDifferences } from './page-differences.ts';
 
 /** The katas that one command graded, usually one. Each assignment in a folder has its own roster and scoring. */
 export interface Assignment {
@@ -63,9 +70,7 @@ export async function openTerm(
     const before = all.slice(0, Math.max(0, all.indexOf(own)));
     const remembered = withRemembered({ ...own, katas }, before);
     const settings = { ...remembered, roster: withTeams(remembered.roster, remembered.groups) };
-    const exercises = toExercises(graders.course, own.weights).filter(({ kata }) =>
-      katas.includes(kata.slug),
-    );
+    const exercises = toExercises(graders.course, own).filter(({ kata }) => katas.includes(kata.slug));
     const kataOf = (entry: LedgerEntry) => exercises.find(({ kata }) => kata.slug === entry.kata)?.kata;
     const rowOf = (entry: LedgerEntry): GradeRow => toRow(entry, kataOf(entry));
     const compare = await openComparison(ledger.dir, own === unknown ? [] : exercises, settings);
@@ -78,7 +83,7 @@ export async function openTerm(
         isOutdated: async ({ kata = '', standard }) =>
           own === unknown ||
           !(
-            (!own.weights && (await graders.isCurrent(kata, false, standard))) ||
+            (!weightsFor(own, kata) && (await graders.isCurrent(kata, false, standard))) ||
             (await graders.isCurrent(kata, true, standard))
           ),
         names: adjuster.names,
@@ -124,6 +129,7 @@ export async function openTerm(
     warnings: async () => [
       ...(await Promise.all(assignments.map(({ settings }) => listUnfinished(ledger.dir, settings)))).flat(),
       ...describeChanges(current, earlier),
+      ...describePageDifferences(graders.course, current),
       ...(mayMissLateWork ? [oldWorksheetWarning] : []),
       ...adjuster.listUnapplied(assignments.map(({ settings }) => settings)),
     ],

@@ -14,7 +14,7 @@ const marks = {
  */
 export function formatRow(row: GradeRow, points?: number): string {
   const { state, stages, firstFailure, notes } = row;
-  const passed = stages.filter((stage) => stage.state === 'passed').length;
+  const passed = stages.filter((stage) => stage.scored === 'passed').length;
   const progress =
     points === undefined
       ? `${String(passed)} of ${String(stages.length)} stages`

@@ -14,6 +14,7 @@ import {
   settingsOf,
   type GradingOptions,
   type Settings,
+  weightsFor,
 } from './results/settings.ts';
 import { isInShard, markShard, type Shard } from './shard.ts';
 import { createRowPrinter } from './students/row-printer.ts';
@@ -60,6 +61,7 @@ export async function gradeClass(
   const settings: Settings = {
     ...request.options,
     katas: [...new Set(expected.map(({ kata = '' }) => kata))],
+    scorings: request.scorings,
     shards: { count: shard.count, batch },
     downloads,
   };
@@ -69,7 +71,7 @@ export async function gradeClass(
   let ok = true;
   const gradeAll = async (assignment: Assignment): Promise<void> => {
     const { gradebook, isCurrent, rowOf } = assignment;
-    const everyTest = assignment.settings.weights !== undefined;
+    const givesPartialCredit = (kata: string): boolean => weightsFor(assignment.settings, kata) !== undefined;
     const printer = createRowPrinter(gradebook, isCurrent ? expected.filter(isOurs) : [], (entry) =>
       onRow(rowOf(entry)),
     );
@@ -79,14 +81,20 @@ export async function gradeClass(
       add: (stored: StoredEntry) => Promise<void> | void,
     ): Promise<void> =>
       runInPool(tasks, concurrency, async (task, othersWaiting) => {
-        const outcome = await grade(task, { ledger, graders, everyTest, runPrograms, othersWaiting });
+        const outcome = await grade(task, {
+          ledger,
+          graders,
+          givesPartialCredit,
+          runPrograms,
+          othersWaiting,
+        });
         if (outcome?.isFault) ok = false;
         if (outcome) await add(await ledger.add(outcome.entry));
         return outcome !== undefined;
       });
     for (const kata of assignment.isUnknown ? [] : assignment.settings.katas) {
       const own = ledger.list().filter((one) => one.kata === kata && isOurs(one));
-      const outdated = await findOutdated(own, graders, everyTest);
+      const outdated = await findOutdated(own, graders, givesPartialCredit(kata));
       if (outdated.length > 0) request.onRegrade?.(kata, outdated.length);
       await run(
         stream(outdated),

@@ -18,8 +18,7 @@ import type { SubmittedProgram } from './submissions/submission.ts';
 export interface GradingContext {
   ledger: Ledger;
   graders: Graders;
-  /** For partial credit. */
-  everyTest: boolean;
+  givesPartialCredit: (kata: string) => boolean;
   runPrograms?: boolean | undefined;
   othersWaiting: () => boolean;
 }
@@ -123,7 +122,8 @@ export const gradeAgain = (
 
 async function gradeStored(stored: LedgerEntry, context: GradingContext): Promise<Outcome> {
   const { report, key: _, standard: __, ...entry } = stored;
-  const grader = await context.graders.find(entry.kata ?? '', context.everyTest);
+  const { kata: slug = '' } = entry;
+  const grader = await context.graders.find(slug, context.givesPartialCredit(slug));
   const old = [redactedNote, ...((report && !(grader instanceof Error) && grader?.notesOn?.(report)) || [])];
   // Older results have only this wording for `versionNote`.
   const onVersion = entry.versionNote ?? entry.notes.find((note) => note.startsWith('Written for version'));
@@ -147,10 +147,11 @@ const redactedNote =
 
 async function gradeEntry(
   given: LedgerEntry,
-  { ledger, graders, everyTest, runPrograms, othersWaiting }: GradingContext,
+  { ledger, graders, givesPartialCredit, runPrograms, othersWaiting }: GradingContext,
   submitted?: SubmittedProgram,
 ): Promise<Outcome> {
   const { kata: slug = '', files } = given;
+  const everyTest = givesPartialCredit(slug);
   const grader = await graders.find(slug, everyTest);
   if (given.problem !== undefined) return { entry: given };
   if (grader instanceof Error) {

@@ -122,8 +122,8 @@ it('grades a class with every kind of submission', async () => {
     version: 2,
     state: 'failed',
     stages: [
-      { id: 'up', state: 'passed', core: 'passed', passed: 2, tests: 2 },
-      { id: 'down', state: 'failed', core: 'failed', passed: 0, tests: 1 },
+      { id: 'up', state: 'passed', core: 'passed', scored: 'passed', passed: 2, tests: 2 },
+      { id: 'down', state: 'failed', core: 'failed', scored: 'failed', passed: 0, tests: 1 },
     ],
     points: 50,
     firstFailure: {

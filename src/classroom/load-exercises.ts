@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { challengeId, isChallengeId } from '../domain/course/challenge.ts';
 import type { Files } from '../domain/files.ts';
+import type { Scoring } from '../domain/scoring/scoring.ts';
 import {
   chooseChallenges,
   listChallenges,
@@ -11,6 +12,7 @@ import {
 import { readFiles } from '../loaders/files/folder.ts';
 import { chooseKatas } from '../loaders/katas/choose-katas.ts';
 import { kataFolder, listKatas, loadKata } from '../loaders/katas/katas.ts';
+import { readScoringFile } from '../loaders/scoring-file.ts';
 import { withPython, type ClassKata } from './python-exercise.ts';
 import type { KataFiles } from './submissions/submission.ts';
 
@@ -27,6 +29,8 @@ export interface Exercises {
   broken?: readonly BrokenExercise[];
   /** The katas that were not chosen. */
   otherKatas?: readonly KataFiles[];
+  /** The course's scoring of each exercise in `known`. */
+  scorings?: Readonly<Record<string, Scoring>>;
 }
 
 /** Loads the exercises that `--kata` and `--challenge` name, or else all. Throws only if none of them loads. */
@@ -71,7 +75,11 @@ export async function loadExercises(
         starter: await readStarter(kataFolder(slug, folder)),
       })),
   );
-  return { known, katas, challenges, broken, otherKatas };
+  const scoringOf = await readScoringFile();
+  const scorings = Object.fromEntries(
+    known.map((id) => [id, scoringOf(isChallengeId(id) ? id : `katas/${id}`)]),
+  );
+  return { known, katas, challenges, broken, otherKatas, scorings };
 }
 
 const readStarter = async (dir: string): Promise<Files> =>

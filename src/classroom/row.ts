@@ -4,7 +4,7 @@ import type { Failure, Report, StageReport } from '../domain/report.ts';
 import { firstLine, titleOf } from '../checks/kata/rules/check-reports.ts';
 import { rootCausesFirst } from '../grading/verdict/failure-groups.ts';
 import type { LedgerEntry } from './results/ledger-entry.ts';
-import { earnedPoints } from '../domain/scoring/points.ts';
+import { earnedPoints, isPass, isScored, scoredState } from '../domain/scoring/points.ts';
 import type { AttemptPolicy, Lms } from './students/student.ts';
 
 /** `stage` and `test` are null for a failure outside a stage or test. */
@@ -20,16 +20,17 @@ export interface GradeRow {
   kata: string | null;
   /** The version of the kata that the submission was written for. */
   version: number | null;
-  /** `error`: it could not be graded, and `firstFailure` says why. */
+  /** `passed`: it has earned full points. `error`: it could not be graded, and `firstFailure` says why. */
   state: 'passed' | 'failed' | 'error';
   /**
-   * `state` covers all tests, and `core` only the core tests. `passed` and `tests` are counts of tests. A stage that
-   * did not run is `pending`.
+   * `state` covers all tests, `core` the core tests, and `scored` those that earn points. `passed` and `tests` are
+   * counts of tests. A stage that did not run is `pending`.
    */
   stages: {
     id: string;
     state: StageReport['state'];
     core: StageReport['state'];
+    scored: StageReport['state'];
     passed: number;
     tests: number;
   }[];
@@ -66,18 +67,20 @@ export function toRow(entry: LedgerEntry, kata?: Exercise): GradeRow {
       ...studentFields(entry),
     };
   }
+  const hasPassed = isPass(kata, report);
   return {
     ...head,
-    state: report.state === 'passed' ? 'passed' : 'failed',
+    state: hasPassed ? 'passed' : 'failed',
     stages: report.stages.map((stage) => ({
       id: stage.id,
       state: stage.state,
       core: coreState(stage),
+      scored: scoredState(kata, stage),
       passed: stage.tests.filter(({ outcome }) => outcome === 'passed').length,
       tests: stage.tests.length,
     })),
     points: adjusted ?? earnedPoints(kata, report),
-    firstFailure: findFirstFailure(report),
+    firstFailure: hasPassed ? null : findFirstFailure(report, kata),
     notes,
     ...studentFields(entry),
   };
@@ -94,12 +97,11 @@ const studentFields = ({ student, attempt, counted }: LedgerEntry) => ({
   counted: counted?.policy ?? 'latest',
 });
 
-function findFirstFailure({ stages, death }: Report): FirstFailure | null {
+function findFirstFailure({ stages, death }: Report, kata: Exercise): FirstFailure | null {
   for (const stage of stages) {
     const [outside] = stage.failures;
-    const test = rootCausesFirst(stage.tests).find(
-      ({ outcome }) => outcome !== 'passed' && outcome !== 'pending',
-    );
+    const scored = stage.tests.filter((one) => isScored(kata, one));
+    const test = rootCausesFirst(scored).find(({ outcome }) => outcome !== 'passed' && outcome !== 'pending');
     const failure = test?.failures[0] ?? outside;
     if (failure) return toFirstFailure(failure, stage.id, test?.failures[0] && test ? titleOf(test) : null);
   }

@@ -3,20 +3,20 @@ import { privateSuites, publicKata } from '../domain/kata/assignment.ts';
 import { once } from '../domain/once.ts';
 import { listTests } from '../loaders/katas/impostor-names.ts';
 import type { LoadedKata } from '../loaders/katas/katas.ts';
-import type { Weights } from '../domain/scoring/scoring.ts';
 import { challengeExercise, type LoadedExercise } from './exercise.ts';
 import { testKey, type PublicTests } from './feedback/private-tests.ts';
 import type { Exercises } from './load-exercises.ts';
 import type { ClassKata } from './python-exercise.ts';
+import { weightsFor, type Settings } from './results/settings.ts';
 
-/** Katas and challenges as points and reports see them. `weights` turns on partial credit. */
+/** Katas and challenges as points and reports see them. */
 export const toExercises = (
   { katas, challenges = [] }: Pick<Exercises, 'katas' | 'challenges'>,
-  weights?: Weights,
+  settings: Pick<Settings, 'weights' | 'scorings'> = {},
 ): LoadedExercise[] =>
   [...katas.map(kataExercise), ...challenges.map(challengeExercise)].map((loaded) => ({
     ...loaded,
-    kata: { ...loaded.kata, weights },
+    kata: { ...loaded.kata, weights: weightsFor(settings, loaded.kata.slug) },
   }));
 
 const kataExercise = (loaded: ClassKata): LoadedExercise => ({

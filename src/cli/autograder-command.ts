@@ -3,10 +3,13 @@ import { dirname } from 'node:path';
 import { classroomWorkflow } from '../classroom/autograder/classroom-workflow.ts';
 import { gradescopeZip } from '../classroom/autograder/gradescope-zip.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
+import { describePageDifferences } from '../classroom/page-differences.ts';
+import { weightsFor } from '../classroom/results/settings.ts';
 import { UsageError } from '../local/local-error.ts';
 import type { CommandOptions } from './command-options.ts';
 import { startCommand } from './folder-commands.ts';
 import { readWeights } from './result-options.ts';
+import { challengeId } from '../domain/course/challenge.ts';
 
 /** `autograder gradescope`: writes the zip, and returns what to do next. */
 export async function gradescopeCommand(folder: string, options: CommandOptions): Promise<string> {
@@ -14,9 +17,13 @@ export async function gradescopeCommand(folder: string, options: CommandOptions)
   if ((kata === undefined) === (challenge === undefined))
     throw new UsageError('Name one exercise, with `--kata <slug>` or `--challenge <slug>`.');
   const weights = readWeights(options);
-  const { katas, challenges } = await loadExercises(folder, options);
+  const course = await loadExercises(folder, options);
+  const { katas, challenges, scorings } = course;
   for (const loaded of [...katas, ...challenges]) {
-    const zip = await gradescopeZip(loaded, { weights, revealPrivate });
+    const id = 'kata' in loaded ? loaded.kata.slug : challengeId(loaded.challenge.slug);
+    const settings = { katas: [id], weights, scorings };
+    for (const warning of describePageDifferences(course, settings)) console.error(warning);
+    const zip = await gradescopeZip(loaded, { weights: weightsFor(settings, id), revealPrivate });
     await mkdir(dirname(out), { recursive: true });
     await writeFile(out, zip);
   }

@@ -68,7 +68,7 @@ const studentOptions = [
 ];
 
 const creditOptions = [
-  option('--partial', 'give partial credit: a stage’s points are shared among its tests'),
+  option('--partial', 'override content/scoring.yaml: share a stage’s points among its tests'),
   option('--weights <core:edge>', 'the weights of core and edge tests (default: 2:1); implies --partial'),
   option('--reveal-private', 'show students the titles and failures of private tests'),
 ];

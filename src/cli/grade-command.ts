@@ -12,6 +12,7 @@ import { maxPoints } from '../domain/scoring/points.ts';
 import { formatRow } from '../classroom/format-row.ts';
 import type { GradeRow } from '../classroom/row.ts';
 import { parseShard } from '../classroom/shard.ts';
+import { describePageDifferences } from '../classroom/page-differences.ts';
 import { challengeId } from '../domain/course/challenge.ts';
 import { plural } from '../domain/text.ts';
 import { readGradingOptions, reportTerm, warnAboutBroken } from './class-options.ts';
@@ -68,6 +69,10 @@ export async function gradeCommand(
   const ok = await gradeClass({ ...request, options: grading, onRegrade }, ledger, printResult)
     .then(async (result) => {
       if (!shard) await reportTerm(result.term, { out, separator, json: options.json });
+      // The warnings of the reports have this one too.
+      const current = result.term.assignments.find(({ isCurrent }) => isCurrent);
+      if (current && (shard || out === undefined))
+        for (const warning of describePageDifferences(course, current.settings)) console.error(warning);
       return result.ok;
     })
     .finally(() => ledger.close());

@@ -31,6 +31,7 @@ import { buildSiteMap } from './site-map.ts';
 import { unusedTerms } from './unused-terms.ts';
 import type { CourseText } from './texts.ts';
 import { included } from '../../loaders/included/included.ts';
+import { readScoringFile } from '../../loaders/scoring-file.ts';
 import { changedAssignments } from '../assignments/changed-assignments.ts';
 import { findGiveaways } from '../assignments/giveaways.ts';
 
@@ -50,6 +51,7 @@ export async function checkWholeCourse(onResult: (check: CheckResult) => void): 
   // Without a valid list, it is unknown what the course consists of.
   const list = await collectProblems(unreadable, async () => included());
   const course = list && (await readCourse(unreadable));
+  await collectProblems(unreadable, () => readScoringFile());
   record('every file is readable and valid', unreadable);
   if (!course) return checks;
   const { texts, katas } = course;

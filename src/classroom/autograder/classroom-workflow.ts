@@ -2,26 +2,8 @@ import type { Files } from '../../domain/files.ts';
 import { folderPaths } from '../../domain/kata/folder.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
 
-/**
- * The GitHub Actions workflow for a learner's folder: one point for each stage of the published `kata` whose core tests
- * pass. Stages are named by their IDs, because GitHub would evaluate an expression in a title.
- */
-export function classroomWorkflow({ stages }: Pick<Kata, 'stages'>): Files {
-  const steps = stages.map(({ id }, index) => ({ stage: id, step: `stage${String(index + 1)}` }));
-  const graders = steps.map(
-    ({ stage, step }) => `      - name: Stage ${stage}
-        id: ${step}
-        uses: classroom-resources/autograding-command-grader@v1
-        with:
-          test-name: Stage ${stage}
-          command: node ${folderPaths.launcher} test --stage ${stage}
-          timeout: 10
-          max-score: 1
-`,
-  );
-  const results = steps.map(
-    ({ step }) => `          ${step.toUpperCase()}_RESULTS: \${{ steps.${step}.outputs.result }}\n`,
-  );
+/** The GitHub Actions workflow for a learner's folder of the published `kata`. */
+export function classroomWorkflow({ stages, assignment }: Pick<Kata, 'stages' | 'assignment'>): Files {
   return {
     '.github/workflows/classroom.yml': `name: Autograding Tests
 on: [push, workflow_dispatch, repository_dispatch]
@@ -38,11 +20,39 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
         with: { node-version: 24 }
-${graders.join('')}      - name: Report
+${assignment ? assignmentStep : progressSteps(stages)}`,
+  };
+}
+
+/** The runner prints an assignment's points itself. */
+const assignmentStep = `      - name: Tests and points
+        run: node ${folderPaths.launcher} test
+`;
+
+/**
+ * One point for each stage whose core tests pass. Stages are named by their IDs, because GitHub would evaluate an
+ * expression in a title.
+ */
+function progressSteps(stages: Kata['stages']): string {
+  const steps = stages.map(({ id }, index) => ({ stage: id, step: `stage${String(index + 1)}` }));
+  const graders = steps.map(
+    ({ stage, step }) => `      - name: Stage ${stage}
+        id: ${step}
+        uses: classroom-resources/autograding-command-grader@v1
+        with:
+          test-name: Stage ${stage}
+          command: node ${folderPaths.launcher} test --stage ${stage}
+          timeout: 10
+          max-score: 1
+`,
+  );
+  const results = steps.map(
+    ({ step }) => `          ${step.toUpperCase()}_RESULTS: \${{ steps.${step}.outputs.result }}\n`,
+  );
+  return `${graders.join('')}      - name: Report
         uses: classroom-resources/autograding-grading-reporter@v1
         env:
 ${results.join('')}        with:
           runners: ${steps.map(({ step }) => step).join(',')}
-`,
-  };
+`;
 }

@@ -63,7 +63,7 @@ export async function gradescopeZip(
   const isKata = 'kata' in loaded;
   const [{ kata: exercise, listPublicTests }] = toExercises(
     isKata ? { katas: [loaded] } : { katas: [], challenges: [loaded] },
-    weights,
+    { weights },
   ) as [LoadedExercise];
   const hasCode = isKata || loaded.challenge.handlers !== undefined;
   const data: AutograderData = {

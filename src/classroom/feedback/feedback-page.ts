@@ -2,7 +2,8 @@ import { codeListing } from '../reports/pages/code-listing.ts';
 import { Html, html } from '../reports/pages/html.ts';
 import { withInlineCode } from '../reports/pages/layout.ts';
 import { failureView, stageView } from '../reports/pages/report-page.ts';
-import { formatScore, type Feedback, type StageFeedback } from './feedback.ts';
+import type { Feedback, StageFeedback } from './feedback.ts';
+import { formatScore } from '../../domain/scoring/points.ts';
 
 /** One student's feedback as a page that contains its styles, `css`, and can neither run nor load anything. */
 export const feedbackPage = (name: string, all: readonly Feedback[], css: string): string =>

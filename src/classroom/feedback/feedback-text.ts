@@ -2,11 +2,12 @@ import { stripVTControlCharacters } from 'node:util';
 import { titleOf } from '../../checks/kata/rules/check-reports.ts';
 import type { Failure, TestReport } from '../../domain/report.ts';
 import { plural, indent, paragraphs } from '../../domain/text.ts';
+import { formatScore } from '../../domain/scoring/points.ts';
 import { rootCausesFirst } from '../../grading/verdict/failure-groups.ts';
 import { formatFailure } from '../../local/test/format-failure.ts';
 import { plainLine } from '../../local/terminal.ts';
 import { verdicts } from '../reports/pages/report-page.ts';
-import { formatScore, type Feedback, type StageFeedback } from './feedback.ts';
+import type { Feedback, StageFeedback } from './feedback.ts';
 
 /** One student's feedback as plain text. */
 export const feedbackText = (name: string, all: readonly Feedback[]): string =>
@@ -24,20 +25,23 @@ const kataLines = ({ title, score, notes, failure, stages }: Feedback): string[]
   );
 
 /** How many of a stage's tests passed, and the story of each failure. */
-export function stageLines({ stage: { tests, failures }, summary }: StageFeedback): string[] {
+export function stageLines({ stage: { state, tests, failures }, summary }: StageFeedback): string[] {
   const notPassed = rootCausesFirst(tests).filter(({ outcome }) => outcome !== 'passed');
   const count = `${String(tests.length - notPassed.length)} of ${plural(tests.length, 'test')} passed.`;
   return paragraphs(
     [...(tests.length > 0 ? [count] : []), ...(summary === undefined ? [] : [summary])],
     ...failures.map(failureLines),
-    ...notPassed.map(testLines),
+    ...notPassed.map((test) => testLines(test, state === 'passed')),
   );
 }
 
-const testLines = (test: TestReport): string[] => [
-  `${test.failures.length > 0 ? 'Failed' : 'Not run'}: ${plainLine(titleOf(test))}${test.edge ? ' (edge case)' : ''}`,
-  ...indent(paragraphs(...test.failures.map(failureLines))),
-];
+function testLines(test: TestReport, isOptional: boolean): string[] {
+  const outcome = test.failures.length > 0 ? 'Failed' : 'Not run';
+  return [
+    `${isOptional ? 'Optional' : outcome}: ${plainLine(titleOf(test))}${test.edge ? ' (edge case)' : ''}`,
+    ...indent(paragraphs(...test.failures.map(failureLines))),
+  ];
+}
 
 /** As a folder's runner prints it, without the colours. */
 export const failureLines = (failure: Failure): string[] =>

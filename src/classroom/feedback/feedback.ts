@@ -3,7 +3,14 @@ import type { Failure, StageReport } from '../../domain/report.ts';
 import { plural } from '../../domain/text.ts';
 import type { Exercise } from '../exercise.ts';
 import { hasLoadError, type LedgerEntry } from '../results/ledger-entry.ts';
-import { earnedPoints, maxPoints, roundPoints, stagePoints } from '../../domain/scoring/points.ts';
+import {
+  earnedPoints,
+  maxPoints,
+  roundPoints,
+  stagePoints,
+  formatScore,
+  scoredState,
+} from '../../domain/scoring/points.ts';
 import { hidePrivateTests, type PublicTests } from './private-tests.ts';
 
 /**
@@ -31,9 +38,6 @@ export interface StageFeedback {
   /** How many private tests passed. */
   summary?: string;
 }
-
-export const formatScore = (earned: number, max: number): string =>
-  `${String(earned)} of ${String(max)} ${max === 1 ? 'point' : 'points'}`;
 
 /** Shows private tests in full unless `publicTests` tells them apart. */
 export function toFeedback(
@@ -79,7 +83,7 @@ export function toFeedback(
       title: kata.stages.find(({ id }) => id === stage.id)?.title ?? stage.id,
       earned: roundPoints(points[index]?.earned ?? 0),
       max: roundPoints(points[index]?.max ?? 0),
-      ...hidePrivateTests(stage, publicTests),
+      ...hidePrivateTests({ ...stage, state: scoredState(kata, stage) }, publicTests),
     })),
     files,
   };

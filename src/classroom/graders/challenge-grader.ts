@@ -2,16 +2,15 @@ import { join } from 'node:path';
 import { designFileName } from '../../domain/course/challenge.ts';
 import type { Files } from '../../domain/files.ts';
 import { once } from '../../domain/once.ts';
-import type { Failure, Report, TestReport } from '../../domain/report.ts';
-import { budgetTest, challengeStage } from '../../domain/scoring/points.ts';
+import type { Report } from '../../domain/report.ts';
 import { readHandlers, readParts } from '../../lab/challenge/admit.ts';
-import { describeCost } from '../../lab/challenge/describe.ts';
 import { judgeText } from '../../lab/challenge/judge-submission.ts';
-import { type Simulate, type Verdict } from '../../lab/challenge/judge.ts';
+import type { Simulate } from '../../lab/challenge/judge.ts';
 import type { Challenge } from '../../lab/challenge/schema.ts';
 import type { Measurement } from '../../lab/engine/measure.ts';
 import { formatCause, formatStory } from '../../lab/handlers/story/story-text.ts';
 import { handlersFile } from '../../lab/handlers/trail.ts';
+import { verdictReport, type ExplainRun } from '../../lab/challenge/verdict-report.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { readFiles } from '../../loaders/files/folder.ts';
 import { root } from '../../loaders/root.ts';
@@ -59,44 +58,15 @@ export const gradeDesign = async (
   files: Files,
   simulate: Simulate<Measurement>,
 ): Promise<Report> =>
-  toReport(challenge, await judgeText(challenge, scenarios, files[designFileName] ?? '', simulate));
+  verdictReport(
+    challenge,
+    await judgeText(challenge, scenarios, files[designFileName] ?? '', simulate),
+    explainRun,
+  );
 
-function toReport(challenge: Challenge, verdict: Verdict<Measurement>): Report {
-  const { problems, answer, cost } = verdict;
-  const scenarios = answer ? [answer, ...verdict.scenarios] : verdict.scenarios;
-  const tests = scenarios.map(({ id, title, missed, result }) => {
-    // A private scenario is in no stage, and its story is left out.
-    const stage = challenge.handlers?.stages.find((one) => one.scenarios.includes(id));
-    const { advice, stories: [story] = [] } = result?.handlers ?? {};
-    const cause = stage && story?.cause && formatCause(story.cause);
-    const details = { why: advice?.text ?? cause, story: stage && story && formatStory(story) };
-    return toTest(id, stage ? [stage.title, title] : [title], missed, details);
-  });
-  if (cost !== undefined) {
-    const text = describeCost(challenge, verdict);
-    tests.push(
-      cost <= challenge.budget
-        ? toTest(budgetTest, ['Budget', text], [])
-        : toTest(budgetTest, ['Budget'], [text]),
-    );
-  }
-  const state = verdict.state === 'solved' ? 'passed' : 'failed';
-  const failures = problems.map((message) => ({ kind: 'error' as const, message }));
-  const [message] = scenarios.find(({ isFault }) => isFault)?.missed ?? [];
-  return {
-    run: challenge.slug,
-    ...(message !== undefined && { death: { kind: 'crash', message } }),
-    state,
-    stages: [{ id: challengeStage.id, state, tests, failures, console: [] }],
-  };
-}
-
-/** `details` explain the first failure. */
-const toTest = (id: string, path: string[], missed: string[], details?: Partial<Failure>): TestReport => ({
-  id,
-  stage: challengeStage.id,
-  path,
-  outcome: missed.length === 0 ? 'passed' : 'failed',
-  failures: missed.map((message, index) => ({ kind: 'assertion', message, ...(index === 0 && details) })),
-  console: [],
-});
+/** The story of a private scenario is left out. */
+const explainRun: ExplainRun = ({ handlers }, isInStage) => {
+  const story = isInStage ? handlers?.stories[0] : undefined;
+  const cause = story?.cause && formatCause(story.cause);
+  return { why: handlers?.advice?.text ?? cause, story: story && formatStory(story) };
+};

@@ -55,27 +55,8 @@ export function gradeWorkspace(
   { everyTest = false, othersWaiting = () => false }: WorkspaceOptions,
 ): Promise<Report | undefined> {
   const maxTimeouts = everyTest ? Infinity : timeoutsBeforeStop;
-  // One interpreter remembers an endless loop, and so does not wait for it again in each stage.
-  const stopAtFailure = !(everyTest && request.python);
-  const run = (stages: StageSuite[]): Promise<Report | undefined> =>
-    gradeOrPostpone({ ...request, stages, stopAtFailure }, runtime, othersWaiting, maxTimeouts);
-  return everyTest ? gradeEveryStage(request.stages, run) : run(request.stages);
-}
-
-/**
- * Starts a new run after each failed stage. Within one run, timeouts would shorten the time limits of the later
- * stages, and correct code could fail there.
- */
-export async function gradeEveryStage(
-  suites: StageSuite[],
-  run: (suites: StageSuite[]) => Promise<Report | undefined>,
-): Promise<Report | undefined> {
-  const report = await run(suites);
-  if (!report || report.death) return report;
-  const next = report.stages.findIndex(({ state }) => state === 'pending');
-  if (next <= 0) return report;
-  const rest = await gradeEveryStage(suites.slice(next), run);
-  return rest && { ...report, stages: [...report.stages.slice(0, next), ...rest.stages], death: rest.death };
+  const whole: GradeRequest = { ...request, stopAtFailure: true, everyStage: everyTest };
+  return gradeOrPostpone(whole, runtime, othersWaiting, maxTimeouts);
 }
 
 /**

@@ -3,11 +3,9 @@ import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Report } from '../../domain/report.ts';
-import type { StageSuite } from '../../grading/core/runtime.ts';
 import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import { gradeProgram } from '../../local/programs/grade-program.ts';
-import { gradeEveryStage } from './grade-workspace.ts';
 import type { SubmittedProgram } from '../submissions/submission.ts';
 
 export const programNotRun =
@@ -35,10 +33,8 @@ export async function gradeSubmittedProgram(
       await writeFile(join(dir, path), bytes, { mode: 0o755 });
     }
     const submission = { kata: loaded.kata, starter: loaded.starter, program: { ...commands, dir }, engine };
-    const run = (stages: StageSuite[]): Promise<Report> =>
-      gradeProgram(submission, { stages, stopAtFailure: true });
-    const suites = await bundleSuites(loaded);
-    return await (everyTest ? gradeEveryStage(suites, run) : run(suites));
+    const stages = await bundleSuites(loaded);
+    return await gradeProgram(submission, { stages, stopAtFailure: true, everyStage: everyTest });
   } finally {
     await rm(dir, { recursive: true, force: true });
   }

@@ -57,7 +57,7 @@ const fixedColumns: Columns = {
   version: ({ version }) => version,
   state: ({ state }) => state,
   points: ({ points }) => points,
-  'stages passed': ({ stages }) => stages.filter(({ state }) => state === 'passed').length,
+  'stages passed': ({ stages }) => stages.filter(({ scored }) => scored === 'passed').length,
   stages: ({ stages }) => stages.length,
   stage: ({ firstFailure }) => firstFailure?.stage ?? null,
   test: ({ firstFailure }) => firstFailure?.test ?? null,

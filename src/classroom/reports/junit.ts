@@ -1,4 +1,5 @@
 import type { Failure, TestReport } from '../../domain/report.ts';
+import { isScored, type ScoredExercise } from '../../domain/scoring/points.ts';
 import { failuresIn, firstLine, titleOf } from '../../checks/kata/rules/check-reports.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { escapeMarkup } from './pages/html.ts';
@@ -9,12 +10,19 @@ export const junitFrame = {
   foot: '</testsuites>\n',
 };
 
-/** Formats a submission as a JUnit XML suite for CI servers, with one case per test. */
-export function junitSuite({ submission, student, kata = '', report, problem }: LedgerEntry): string {
+/** Formats a submission as a JUnit XML suite for CI servers, with one case per test. A failed test that earns no points is skipped. */
+export function junitSuite(
+  { submission, student, kata = '', report, problem }: LedgerEntry,
+  exercise?: ScoredExercise,
+): string {
   // CI servers identify a case by its class and name, and split the class into packages at dots.
   const owner = student?.id === undefined ? submission : `${submission} (${student.id})`;
   const prefix = [owner.replaceAll('.', '_'), kata].filter((part) => part !== '').join('.');
-  const tests = report?.stages.flatMap((stage) => stage.tests) ?? [];
+  const all = report?.stages.flatMap((stage) => stage.tests) ?? [];
+  const tests = all.map((test): TestReport => {
+    const isOptional = exercise !== undefined && !isScored(exercise, test);
+    return isOptional && test.outcome !== 'passed' ? { ...test, outcome: 'lost' } : test;
+  });
   const cases = tests.map((test) => testCase(test, prefix));
   const failed = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'lost').length;
   // Failures outside any test have no case of their own, so they are added as errors.

@@ -61,8 +61,8 @@ export async function writeReports(
       const bySlug = new Map(exercises.map((loaded) => [loaded.kata.slug, emptyKataData(loaded)]));
       const start = all.length;
       for await (const entry of gradebook.entries()) {
-        await write(junitSuite(entry));
         const kata = bySlug.get(entry.kata ?? '');
+        await write(junitSuite(entry, kata?.loaded.kata));
         const standing = toStanding(entry, kata?.loaded.kata, id);
         all.push(standing);
         await feedback.add(entry, standing, assignment, kata?.loaded);

@@ -1,7 +1,13 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
-import type { Weights } from '../../domain/scoring/scoring.ts';
+import {
+  type Weights,
+  allOrNothing,
+  formatWeights,
+  weightsOf,
+  type Scoring,
+} from '../../domain/scoring/scoring.ts';
 import { newResultsName, resultsFolder, type Ledger } from './ledger.ts';
 import { withoutNames } from '../students/moodle-worksheet.ts';
 import type { Roster } from '../students/roster.ts';
@@ -15,7 +21,7 @@ export interface GradingOptions {
   /** The assignment in Canvas's gradebook. */
   column?: string | undefined;
   policy?: AttemptPolicy | undefined;
-  /** Set for partial credit. */
+  /** From `--partial` or `--weights`, which override the course's scoring. */
   weights?: Weights | undefined;
   revealPrivate?: boolean | undefined;
   /** Whether the import replaces grades that were changed in the LMS. */
@@ -25,6 +31,8 @@ export interface GradingOptions {
 /** The options of one command, which hold for its `katas` until these are graded again. A JSON file in `results/`. */
 export interface Settings extends GradingOptions {
   katas: string[];
+  /** The course's scorings when the command ran. Older results have none, and so no partial credit without `weights`. */
+  scorings?: Readonly<Record<string, Scoring>> | undefined;
   /** `batch` is the same for all shards of one download. Without `--shard`, there is one. */
   shards?: { count: number; batch: string } | undefined;
   /** The downloads that the command graded, as in `LedgerEntry`. */
@@ -67,13 +75,22 @@ export function withRemembered(own: Settings, earlier: readonly Settings[]): Set
   return { ...own, roster: last('roster'), groups: last('groups'), column: last('column') };
 }
 
-const scoringOf = ({ weights, policy = 'latest' }: GradingOptions): string =>
-  `${weights ? `\`--weights ${String(weights.core)}:${String(weights.edge)}\`` : 'no partial credit'} and the ${policy} attempt`;
+/** The weights that hold for a kata. Undefined if its stages earn all their points or none. */
+export const weightsFor = (
+  { weights, scorings }: Pick<Settings, 'weights' | 'scorings'>,
+  kata: string,
+): Weights | undefined => weights ?? weightsOf(scorings?.[kata] ?? allOrNothing);
+
+export const describeCredit = (weights: Weights | undefined): string =>
+  weights ? `the weights ${formatWeights(weights)}` : 'no partial credit';
+
+const scoringOf = (settings: Settings, kata: string): string =>
+  `${describeCredit(weightsFor(settings, kata))} and the ${settings.policy ?? 'latest'} attempt`;
 
 /** A forgotten `--partial` changes the points of a whole class. */
 export const describeChanges = (own: Settings, earlier: readonly Settings[]): string[] =>
   own.katas.flatMap((kata) => {
-    const before = scoringOf(settingsOf(earlier, kata) ?? own);
-    const now = scoringOf(own);
+    const before = scoringOf(settingsOf(earlier, kata) ?? own, kata);
+    const now = scoringOf(own, kata);
     return before === now ? [] : [`All of \`${kata}\` is now scored with ${now}, instead of ${before}.`];
   });

@@ -3,6 +3,8 @@ import type { PreparedRequest } from '../../domain/http.ts';
 import type { StarterLanguage } from '../../domain/kata/folder.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
 import { workId, type PageLanguage } from '../../domain/kata/work-id.ts';
+import type { Scoring } from '../../domain/scoring/scoring.ts';
+import type { Rubric } from '../../domain/scoring/schemas.ts';
 import type { Pane } from './state/layout.ts';
 import type { LanguageServerUrls } from './state/python-language-server.ts';
 
@@ -12,6 +14,10 @@ export interface PageData {
   starter: Files;
   samples: Files;
   hasEdgeTests?: boolean;
+  /** How work that is handed in earns points. */
+  scoring: Scoring;
+  /** Only for an assignment. */
+  rubric?: Rubric | undefined;
   /** The URL of the encrypted hidden suites, and their key in base64. */
   suite: { url: string; key: string };
   /** The URL of the live figure's scene, if the kata has one. */

@@ -7,14 +7,16 @@ import { sealSuites } from '../../loaders/bundles/seal.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { withInputTypes } from '../../loaders/challenges/input-types.ts';
 import { judgeIdOf } from '../../loaders/challenges/judge-id.ts';
+import { challengeRubric } from '../../loaders/challenges/challenge-rubric.ts';
 import { editorHelpUrl } from './editor-help.ts';
 
 /** What the editor needs. `following` is offered to a learner whose track does not have this step. */
 export async function challengePage(
-  { challenge, scenarios, references }: LoadedChallenge,
+  loaded: LoadedChallenge,
   positions: readonly TrackPosition[],
   following?: ChallengeSummary,
 ): Promise<ChallengePage> {
+  const { challenge, scenarios, references } = loaded;
   // The scenarios are small, so the page contains them: it can judge as soon as it has loaded, offline too.
   const publicScenarios = scenarios.filter((scenario) => !scenario.private);
   const { bytes, key } = sealSuites(publicScenarios);
@@ -36,10 +38,14 @@ export async function challengePage(
   const addsComponents = references.some(({ parts }) =>
     Object.keys(parts).some((id) => !challenge.start[id]),
   );
+  const rubric = await challengeRubric(loaded);
+  const judgeId = await judgeIdOf(challenge, publicScenarios);
   return {
     challenge: withInputTypes(challenge),
     scenarios: { sealed: Buffer.from(bytes).toString('base64'), key },
-    judgeId: await judgeIdOf(challenge, publicScenarios),
+    // A verdict without partial credit lacks the stages after a failed one.
+    judgeId: rubric?.weights ? `${judgeId}-partial` : judgeId,
+    rubric,
     isCodeOnly: challenge.investigation === 'review' && !addsComponents,
     solutionUrl:
       challenge.assignment === 'open' ? undefined : siteUrl(`/challenges/${challenge.slug}/solution.json`),

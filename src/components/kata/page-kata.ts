@@ -1,9 +1,11 @@
 import { CourseError } from '../../domain/course-error.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
+import type { Rubric } from '../../domain/scoring/schemas.ts';
 
 /** Per-page state in `Astro.locals`, because MDX passes components only their own props. */
 interface KataLocals {
   kata?: Kata;
+  rubric?: Rubric | undefined;
   hints?: Map<string, number>;
   /** Whether each of the hints that are yet to be rendered is withheld. */
   withheldHints?: boolean[];
@@ -13,6 +15,13 @@ interface KataLocals {
 export function providePageKata(locals: object, kata: Kata, withheldHints: readonly boolean[] = []): void {
   Object.assign(locals satisfies KataLocals, { kata, hints: new Map(), withheldHints: [...withheldHints] });
 }
+
+/** Makes an assignment's rubric available to the components in its brief. */
+export function providePageRubric(locals: object, rubric: Rubric | undefined): void {
+  Object.assign(locals satisfies KataLocals, { rubric });
+}
+
+export const pageRubric = (locals: object): Rubric | undefined => (locals as KataLocals).rubric;
 
 /** The current page's kata. Throws a `CourseError` that names `tag` and `file` if it has no stage `stage`. */
 export function pageKata(locals: object, tag: string, stage: string, file?: string): Kata {

@@ -1,6 +1,7 @@
 import { reportSchema } from '../report.ts';
 import { z } from '../zod.ts';
 import { kataSchema } from './kata.ts';
+import { rubricSchema } from '../scoring/schemas.ts';
 
 const commandSchema = z.array(z.string().min(1)).min(1);
 
@@ -60,6 +61,8 @@ export const folderKataSchema = z.object({
   /** The sealed hidden suites and their key, both in base64. */
   suites: z.object({ sealed: z.string(), key: z.string() }),
   run: runBundleSchema.optional(),
+  /** Set for an assignment. Python has its own starter and tests, and any other language has TypeScript's. */
+  rubrics: z.object({ typescript: rubricSchema, python: rubricSchema.optional() }).optional(),
 });
 export type FolderKata = z.infer<typeof folderKataSchema>;
 

@@ -1,6 +1,6 @@
 /** The points of a verdict. The page, a learner's folder, `grade` and the autograders all compute them here. */
 import { isChallengeId } from '../course/challenge.ts';
-import { kindOf } from '../kata/core-tests.ts';
+import { coreState, kindOf } from '../kata/core-tests.ts';
 import type { Stage } from '../kata/kata.ts';
 import type { Report, StageReport, TestReport } from '../report.ts';
 import { sum } from '../sum.ts';
@@ -42,13 +42,31 @@ export function stagePoints(kata: ScoredExercise, { stages }: Report): { earned:
   const stop = stages.findIndex(stopsGrading);
   const shareOf = (stage: StageReport, index: number): number => {
     if (!kata.weights) return Number(stage.state === 'passed' && (stop < 0 || index < stop));
-    if (stage.state === 'passed') return 1;
+    if (scoredState(kata, stage) === 'passed') return 1;
     return isChallengeId(kata.slug) ? designShare(stage) : testShare(stage, kata.weights);
   };
   return stages.map((stage, index) => {
     const max = worthOf(kata, stage.id);
     return { earned: max * shareOf(stage, index), max };
   });
+}
+
+export const formatScore = (earned: number, max: number): string =>
+  `${String(earned)} of ${String(max)} ${max === 1 ? 'point' : 'points'}`;
+
+/** Whether a test can change the points of its stage. */
+export const isScored = ({ weights }: ScoredExercise, test: TestReport): boolean =>
+  weights?.[kindOf(test)] !== 0;
+
+/** The verdict on those tests of a stage that earn points. */
+export const scoredState = ({ weights }: ScoredExercise, stage: StageReport): StageReport['state'] =>
+  weights?.edge === 0 ? coreState(stage) : stage.state;
+
+/** Whether a submission has passed: it has full points, or passes all tests of an exercise that is worth none. */
+export function isPass(kata: ScoredExercise, report: Report): boolean {
+  if (report.state === 'passed') return true;
+  const max = maxPoints(kata);
+  return max > 0 && earnedPoints(kata, report) === max;
 }
 
 const hasPassed = ({ outcome }: TestReport): boolean => outcome === 'passed';

@@ -1,6 +1,6 @@
 import type { Report, TestReport } from '../report.ts';
 
-type MarkedTest = TestReport & { passesInStarter?: true | undefined };
+export type MarkedTest = TestReport & { passesInStarter?: true | undefined };
 
 /**
  * Marks the tests that the untouched starter passes too, such as “returns undefined for a missing key”. They earn no
@@ -8,11 +8,18 @@ type MarkedTest = TestReport & { passesInStarter?: true | undefined };
  */
 export function withBaseline(report: Report, starter: Report | undefined): Report {
   if (starter?.death?.kind === 'crash') return { ...report, death: starter.death };
-  const passing = new Set(
-    starter?.stages.flatMap(({ tests }) =>
-      tests.filter(({ outcome }) => outcome === 'passed').map(({ id }) => id),
-    ),
-  );
+  return markStarterPasses(report, starter ? passedTests(starter) : []);
+}
+
+/** The IDs of a report's passed tests. */
+export function passedTests({ stages }: Report): string[] {
+  const tests = stages.flatMap((stage) => stage.tests);
+  return tests.filter(({ outcome }) => outcome === 'passed').map(({ id }) => id);
+}
+
+/** Like `withBaseline`, with the IDs of the tests that the starter passes. */
+export function markStarterPasses(report: Report, passedByStarter: readonly string[]): Report {
+  const passing = new Set(passedByStarter);
   const mark = (test: TestReport): MarkedTest => ({
     ...test,
     passesInStarter: passing.has(test.id) || undefined,

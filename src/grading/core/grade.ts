@@ -36,7 +36,7 @@ export async function grade(
   const die = (failure: Failure): void => emit({ run, type: 'died', failure, durationMs: elapsed() });
 
   emit({ run, type: 'started', runtime: runtime.name, stages: request.stages.map(({ id }) => id) });
-  const { files, ...options } = runtime.prepare?.(request) ?? request;
+  const { files, everyStage, ...options } = runtime.prepare?.(request) ?? request;
   const compiled = compileFiles(files);
   if ('failure' in compiled) {
     die(compiled.failure);
@@ -47,11 +47,29 @@ export async function grade(
   const inSource = (failure: Failure): Failure => withSourceColumn(failure, files, compiled.modules);
   const emitForRun = (event: ReportEvent): void =>
     emit({ run, ...('failures' in event ? { ...event, failures: event.failures.map(inSource) } : event) });
-  const death = await supervise(job, runtime, emitForRun, () => report, signal);
+  const runJob = everyStage ? superviseEveryStage : supervise;
+  const death = await runJob(job, runtime, emitForRun, () => report, signal);
   if (death) die(death);
   else emit({ run, type: 'finished', durationMs: elapsed() });
   return report;
 }
+
+/**
+ * Starts afresh after each failed stage. Otherwise its timeouts would shorten the time limits of the later stages, and
+ * correct code could fail there.
+ */
+const superviseEveryStage: typeof supervise = async (job, runtime, emit, getReport, signal) => {
+  const getOwnReport = (): Report => {
+    const report = getReport();
+    return { ...report, stages: report.stages.slice(-job.stages.length) };
+  };
+  // One interpreter remembers an endless loop, and so does not wait for it again in each stage.
+  const stopAtFailure = !job.python;
+  const death = await supervise({ ...job, stopAtFailure }, runtime, emit, getOwnReport, signal);
+  const next = getOwnReport().stages.findIndex(({ state }) => state === 'pending');
+  if (death || next <= 0) return death;
+  return superviseEveryStage({ ...job, stages: job.stages.slice(next) }, runtime, emit, getReport, signal);
+};
 
 /** The watchdog would take a pause in a debugger for an infinite loop. */
 function withoutPauses(modules: Record<string, string>): Record<string, string> {

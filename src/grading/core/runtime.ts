@@ -66,6 +66,8 @@ export interface Job {
 /** A submission with the suites and limits to grade it by. */
 export interface GradeRequest extends Omit<Job, 'modules' | 'decided'> {
   files: Files;
+  /** For partial credit: continues after a failed stage, and gives each stage its full time limits. */
+  everyStage?: boolean | undefined;
 }
 
 /** How an attempt ended: the engine finished the job, or its Worker or process died. */

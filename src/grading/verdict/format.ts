@@ -78,9 +78,11 @@ export function goalStatus(goal: Goal<TestReport>): 'passed' | 'open' | 'failed'
 export const goalProgress = ({ tests }: Goal<TestReport>): string =>
   `${passedIn(tests)} of ${tests.length} passed`;
 
-/** The heading of a stage's goals, some of which are open. */
-export const goalsSummary = (goals: readonly Goal<TestReport>[]): string =>
-  `Optional: ${plural(goals.filter((goal) => !isMet(goal)).length, 'goal')} to try`;
+/** The heading of a stage's goals, some of which are open. `countsEdges` says that their tests earn points. */
+export function goalsSummary(goals: readonly Goal<TestReport>[], countsEdges = false): string {
+  const open = plural(goals.filter((goal) => !isMet(goal)).length, 'goal');
+  return countsEdges ? `For full points: ${open} left` : `Optional: ${open} to try`;
+}
 
 /** `8 tests passed`, `2 of 8 core tests failed`. */
 export function stageSummary(stage: StageReport): string {
@@ -115,7 +117,7 @@ export function stageAnnouncement(title: string, stage: StageReport): string {
   const summary = `${title}: ${stageSummary(stage)}.`;
   if (stage.state !== 'failed') return summary;
   if (coreState(stage) === 'passed')
-    return `${summary} Optional: ${plural(openEdgeTests(stage).length, 'edge case')} left.`;
+    return `${summary} ${plural(openEdgeTests(stage).length, 'edge case')} left.`;
   const [stageFailure] = stage.failures;
   if (stageFailure) return `${summary} ${stageFailure.message}`;
   const lead = leadingFailure(decidingTests(stage));

@@ -10,6 +10,7 @@ export function briefMarkdown(
   mdx: string,
   { stages }: Pick<Kata, 'stages'>,
   site: string | undefined,
+  countsEdges = false,
 ): string {
   const heading = (id: string): string => {
     const index = stages.findIndex((stage) => stage.id === id);
@@ -20,7 +21,7 @@ export function briefMarkdown(
       .replace(/^(import|export) .*;\n/gm, '')
       .replace(/\{\/\*[\s\S]*?\*\/\}\n?/g, '')
       .replace(/<Stage id="([^"]+)">/g, (_tag, id: string) => heading(id))
-      .replace(/<EdgeCases>/g, '### Edge cases (optional)')
+      .replace(/<EdgeCases>/g, countsEdges ? '### Edge cases' : '### Edge cases (optional)')
       .replace(/<\/?[A-Za-z](?:"[^"]*"|[^>"])*>/g, '')
       .replace(/\[([^\]]*)\]\((\/[^)]*)\)/g, (_link, label: string, path: string) =>
         site ? `[${label}](${new URL(`.${path}`, site).href})` : label,

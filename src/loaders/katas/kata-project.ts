@@ -9,6 +9,7 @@ import {
   type FolderTemplate,
   type StarterLanguage,
 } from '../../domain/kata/folder.ts';
+import { countsEdgeTests } from '../../domain/scoring/public-points.ts';
 import { pythonVersion } from '../bundles/python-pack.ts';
 import { bundleRun } from '../bundles/run-bundle.ts';
 import { declarationFiles, runnerFiles } from '../bundles/runner-files.ts';
@@ -24,6 +25,7 @@ import { hasPython, pythonText } from './python-kata.ts';
 import { pythonView } from './python-view.ts';
 import { readAdaptedFile } from '../included/adapt.ts';
 import { creditFor } from '../included/credit.ts';
+import { kataRubric } from './kata-rubric.ts';
 
 /** Whether the kata's Python folder needs the page's runtime. A cluster's nodes use the learner's own Python. */
 export const needsPythonRuntime = (loaded: LoadedKata): boolean =>
@@ -38,6 +40,7 @@ export async function kataProject(loaded: LoadedKata, site?: string): Promise<Fo
   const data = await folderKata(loaded, site);
   const original = (await readAdaptedFile(join(dir, 'brief.mdx'))) ?? '';
   const credit = creditFor(`katas/${kata.slug}`);
+  const countsEdges = countsEdgeTests(data.rubrics?.typescript);
   const settings = (language: StarterLanguage, own: LanguageSettings): Files => {
     const { program, notes, ignored, brief = original } = own;
     const canRunCluster = language === 'typescript' || program !== undefined;
@@ -48,7 +51,7 @@ export async function kataProject(loaded: LoadedKata, site?: string): Promise<Fo
         kata: own.kata ?? kata,
         language,
         page: data.page,
-        brief: briefMarkdown(credit ? `${brief}\n\n${credit}` : brief, kata, site),
+        brief: briefMarkdown(credit ? `${brief}\n\n${credit}` : brief, kata, site, countsEdges),
         runnable,
         ...(notes && { notes }),
       }),
@@ -108,7 +111,14 @@ export async function folderKata(loaded: LoadedKata, site?: string): Promise<Fol
     ...(needsPythonRuntime(loaded) && (await pythonData(loaded))),
     suites: { sealed: Buffer.from(bytes).toString('base64'), key },
     ...(loaded.runnable && { run: await bundleRun(loaded) }),
+    rubrics: await folderRubrics(loaded),
   };
+}
+
+async function folderRubrics(loaded: LoadedKata): Promise<FolderKata['rubrics']> {
+  const typescript = await kataRubric(loaded, 'typescript');
+  const python = hasPython(loaded) ? await kataRubric(loaded, 'python') : undefined;
+  return typescript && { typescript, python };
 }
 
 async function pythonData(loaded: LoadedKata): Promise<Pick<FolderKata, 'given' | 'python'>> {

@@ -4,6 +4,7 @@ import { folderPaths } from '../../domain/kata/folder.ts';
 import { featuresOf, goalsOf, type Goal } from '../../domain/kata/goals.ts';
 import type { StageReport, TestReport } from '../../domain/report.ts';
 import { indent, paragraphs } from '../../domain/text.ts';
+import { formatPublicPoints, type PublicPoints } from '../../domain/scoring/public-points.ts';
 import { hasRootCause, isFailed, leadingFailure } from '../../grading/verdict/failure-groups.ts';
 import {
   decidingTests,
@@ -27,6 +28,8 @@ export interface FormatOptions {
   isSingleTest: boolean;
   /** Whether the stages are the learner's test files. */
   samples: boolean;
+  /** Whether edge tests earn points. */
+  countsEdges?: boolean;
 }
 
 const stageTitle = ({ number, title }: NumberedStage): string => `${String(number)}. ${plainLine(title)}`;
@@ -77,7 +80,9 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
     formatConsole(report.console, verbose),
     edges.length > 0
       ? [
-          style.dim(`${goalsSummary(goals)}${verbose ? '' : ' (--verbose shows details)'}`),
+          style.dim(
+            `${goalsSummary(goals, options.countsEdges)}${verbose ? '' : ' (--verbose shows details)'}`,
+          ),
           ...goals.flatMap(goalLines),
         ]
       : [],
@@ -115,7 +120,12 @@ function rerunHint({ failures }: TestReport, number: string, { samples }: Format
 }
 
 /** What follows the finished stages: the stages that did not run, the verdict, and where to see a replay. */
-export function formatVerdict(stages: readonly NumberedStage[], file: ReportFile, page?: string): string[] {
+export function formatVerdict(
+  stages: readonly NumberedStage[],
+  file: ReportFile,
+  page?: string,
+  points?: PublicPoints,
+): string[] {
   const { report, selection } = file;
   const waiting = stages.filter(({ id }) =>
     report.stages.some((stage) => stage.id === id && stage.state === 'pending'),
@@ -135,6 +145,7 @@ export function formatVerdict(stages: readonly NumberedStage[], file: ReportFile
     report.death ? formatFailure(report.death) : waiting.map((stage) => formatWaitingStage(stage, 'not run')),
     [
       `${verdict}  ${style.dim(formatDuration(report.durationMs ?? 0))}`,
+      ...(points ? [style.bold(formatPublicPoints(points))] : []),
       ...(hasReplay ? wrap(replay, 0) : []),
     ],
   );

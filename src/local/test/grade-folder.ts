@@ -1,6 +1,8 @@
 import { passesCore } from '../../domain/kata/core-tests.ts';
 import type { ReportFile } from '../../domain/kata/folder-schemas.ts';
 import type { Report } from '../../domain/report.ts';
+import { publicPoints, type PublicPoints } from '../../domain/scoring/public-points.ts';
+import type { Rubric } from '../../domain/scoring/schemas.ts';
 import type { RunEvent } from '../../grading/core/events.ts';
 import { grade, type GradeRequest } from '../../grading/core/grade.ts';
 import { pythonRuntime } from '../../grading/python/request.ts';
@@ -13,7 +15,7 @@ import { gradeProgram } from '../programs/grade-program.ts';
 import { createDebugRuntime, waitForDebugger } from './debug-runtime.ts';
 import { selectStage, selectTest, stagesOf } from './selection.ts';
 
-/** What to run. By default: the hidden suites, up to the first stage that fails, as on the kata's page. */
+/** What to run. By default: the hidden suites, as on the kata's page. */
 export interface TestOptions {
   /** See `selectStage`. */
   stage?: string | undefined;
@@ -63,12 +65,29 @@ export async function gradeFolder(
       Object.assign(request, { stages: suites.filter(({ id }) => id === test.stage), only: test.id });
     }
   }
+  const everyStage = !samples && rubricOf(folder)?.weights !== undefined;
   const report = await gradeRequest(
-    { ...request, seed, untimed: debugPort !== undefined },
+    { ...request, everyStage, seed, untimed: debugPort !== undefined },
     onEvent,
     debugPort,
   );
   return toReportFile(folder, report, samples, selection);
+}
+
+/** The rubric for the folder's language, if its kata is an assignment. */
+export function rubricOf({ rubrics, manifest }: LearnerFolder): Rubric | undefined {
+  const own = manifest.language === 'python' ? rubrics?.python : undefined;
+  return own ?? rubrics?.typescript;
+}
+
+/** An assignment's points, if the run had all hidden tests. */
+export function folderPoints(
+  folder: LearnerFolder,
+  { suites, selection, report }: ReportFile,
+): PublicPoints | undefined {
+  const rubric = rubricOf(folder);
+  const isWholeRun = suites === 'hidden' && !selection;
+  return rubric && isWholeRun ? publicPoints(rubric, report) : undefined;
 }
 
 function checkOptions({ manifest }: LearnerFolder, { samples, debugPort }: TestOptions): void {

@@ -12,10 +12,11 @@ import { UsageError } from '../local-error.ts';
 import { jsonLine, plainLine, style } from '../terminal.ts';
 import { formatConsoleLine } from './format-failure.ts';
 import { formatStage, formatVerdict, formatWaitingStage } from './format-report.ts';
-import { gradeFolder, hasPassed, type TestOptions } from './grade-folder.ts';
+import { gradeFolder, hasPassed, type TestOptions, folderPoints, rubricOf } from './grade-folder.ts';
 import { stagesOf } from './selection.ts';
 import { watchFolder } from './watch.ts';
 import { indent } from '../../domain/text.ts';
+import { countsEdgeTests } from '../../domain/scoring/public-points.ts';
 
 const defaultDebugPort = 9229;
 const sizeWarning =
@@ -77,8 +78,9 @@ async function runOnce(
   );
   if (signal?.aborted) return false;
   const ok = hasPassed(file);
-  if (printer) printer.finish(formatVerdict(stagesOf(folder, options.samples), file, folder.page));
-  else console.log(jsonLine({ ok, ...file }));
+  const points = folderPoints(folder, file);
+  if (printer) printer.finish(formatVerdict(stagesOf(folder, options.samples), file, folder.page, points));
+  else console.log(jsonLine({ ok, points, ...file }));
   writeFileAtomically(join(folder.dir, folderPaths.report), `${JSON.stringify(file)}\n`);
   return ok;
 }
@@ -87,6 +89,7 @@ async function runOnce(
 function createPrinter(folder: LearnerFolder, options: TestOptions, verbose: boolean) {
   const { samples = false, test, debugPort } = options;
   const stages = stagesOf(folder, samples);
+  const countsEdges = !samples && countsEdgeTests(rubricOf(folder));
   const isDebugged = debugPort !== undefined;
   const showsProgress = process.stdout.isTTY === true && process.env['TERM'] !== 'dumb' && !isDebugged;
   let report = emptyReport('', []);
@@ -119,7 +122,9 @@ function createPrinter(folder: LearnerFolder, options: TestOptions, verbose: boo
       const stage = stages.find(({ id }) => id === current?.id);
       if (!current || !stage) return;
       if (event.type === 'stage-finished')
-        print(formatStage(stage, current, { verbose, samples, isSingleTest: test !== undefined }));
+        print(
+          formatStage(stage, current, { verbose, samples, countsEdges, isSingleTest: test !== undefined }),
+        );
       else if (event.type === 'test-started') showProgress(formatWaitingStage(stage, stageSummary(current)));
     },
     finish: (lines: readonly string[]): void => print(isAfterEmptyLine ? lines : ['', ...lines]),

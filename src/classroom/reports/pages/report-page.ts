@@ -16,7 +16,7 @@ import {
   tracebackLabel,
 } from '../../../grading/verdict/traceback.ts';
 import type { LedgerEntry } from '../../results/ledger-entry.ts';
-import { maxPoints } from '../../../domain/scoring/points.ts';
+import { maxPoints, scoredState } from '../../../domain/scoring/points.ts';
 import type { Standing } from '../standing.ts';
 import { plural } from '../../../domain/text.ts';
 import { lineAnchor, codeListing } from './code-listing.ts';
@@ -32,12 +32,13 @@ export function reportPage(
   const { submission, points, notes, source } = standing;
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
   const score = points === null ? '' : `, ${String(points)} of ${String(maxPoints(kata))} points`;
+  const stages = report?.stages.map((stage) => ({ ...stage, state: scoredState(kata, stage) }));
   const body = html`<p class="back"><a href="../index.html">Class results</a></p>
     <h1>${submission}</h1>
     <p class="standfirst">${kata.title}${score}</p>
     ${[...notes, ...(problem === undefined ? [] : [problem])].map((text) => html`<p>${withInlineCode(text)}</p>`)}
     ${report?.death ? failureView(report.death) : ''}
-    ${report?.stages.map((stage) => stageView(stage, titles.get(stage.id) ?? stage.id))}
+    ${stages?.map((stage) => stageView(stage, titles.get(stage.id) ?? stage.id))}
     <h2>Code</h2>
     ${Object.keys(files).length === 0 ? html`<p>The starter code is unchanged.</p>` : codeListing(files)}
     <p class="soft">From ${source}</p>`;
@@ -50,12 +51,13 @@ export const verdicts = { passed: 'passed', failed: 'failed', pending: 'not run'
 export function stageView({ id, state, tests, failures }: StageReport, title: string, summary?: Html): Html {
   const notPassed = rootCausesFirst(tests).filter(hasNotPassed);
   const passing = tests.filter((test) => !hasNotPassed(test));
+  const edgeLabel = state === 'passed' ? 'optional edge case' : 'edge case';
   return html`<section class="stage" id="stage-${id}">
     <h2><i data-state="${state}"></i> ${title} <small>${verdicts[state]}</small></h2>
     ${summary} ${failures.map(failureView)}
     ${notPassed.map(
       (test) =>
-        html`<h3>${titleOf(test)}${test.edge ? html` <small>edge case</small>` : ''}</h3>
+        html`<h3>${titleOf(test)}${test.edge ? html` <small>${edgeLabel}</small>` : ''}</h3>
           ${test.failures.map(failureView)}${test.failures.length === 0 ? html`<p>It did not run.</p>` : ''}`,
     )}
     ${

@@ -9,6 +9,7 @@ import { advanceOf, stageIds, type Advance } from '../verdict/stages.ts';
 import { gradedFiles, type GradeKind } from '../../../grading/verdict/submission.ts';
 import type { KataStorage } from './kata-storage.ts';
 import type { Verdicts } from './verdicts.ts';
+import { describePoints } from '../verdict/grader.ts';
 
 /** Separate computed signals, so that a keystroke re-renders only what it changes. */
 export interface DerivedState {
@@ -16,6 +17,8 @@ export interface DerivedState {
   /** The first stage whose core has not passed. Undefined once the kata is solved. */
   currentStage: ReadonlySignal<Stage | undefined>;
   advance: ReadonlySignal<Advance | undefined>;
+  /** An assignment's points, in words. */
+  points: ReadonlySignal<string | undefined>;
   paths: ReadonlySignal<readonly string[]>;
   saveState: ReadonlySignal<string>;
   storageProblem: ReadonlySignal<StorageProblem | undefined>;
@@ -26,7 +29,7 @@ export interface DerivedState {
 }
 
 export function derive(
-  { kata, hasEdgeTests }: PageData,
+  { kata, hasEdgeTests, rubric }: PageData,
   { code: { session }, storageProblem }: KataStorage,
   { results }: Verdicts,
 ): DerivedState {
@@ -43,6 +46,7 @@ export function derive(
     progress: computed(() => kataProgress(stageIds(kata), results.value, hasEdgeTests)),
     currentStage: computed(() => kata.stages.find(({ id }) => !corePasses(results.value).includes(id))),
     advance: computed(() => advanceOf(kata.stages, results.value)),
+    points: computed(() => describePoints({ rubric, kataVersion: kata.version }, results.value.submit)),
     paths: computed(() => names.value.split('\n')),
     saveState: computed(() => (storageProblem.value ? 'Not saved' : saveStateOf(session.value))),
     storageProblem: computed(() => session.value.storageProblem ?? storageProblem.value),

@@ -7,7 +7,7 @@ import { mergeResults } from '../../../browser/storage/merge-results.ts';
 import { corePasses } from '../../../browser/storage/passes.ts';
 import type { ResultsRecord, Verdict } from '../../../browser/storage/records.ts';
 import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
-import { createGrader, type GraderOptions } from '../verdict/grader.ts';
+import { createGrader, describePoints, type GraderOptions } from '../verdict/grader.ts';
 import { passesOf } from '../../../domain/kata/core-tests.ts';
 import type { GradeKind, TestSelection } from '../../../grading/verdict/submission.ts';
 import { reportSummary, stageAnnouncement } from '../../../grading/verdict/format.ts';
@@ -146,6 +146,8 @@ export function openVerdicts(options: VerdictsOptions): Verdicts {
         const verdict = await grader.grade(kind, files, only);
         if (!verdict) return undefined;
         announce(reportSummary(verdict.report));
+        const points = kind === 'submit' && describePoints(options, verdict);
+        if (points) announce(points);
         void saveVerdict(kind, verdict);
         if (run === latestRun) grading.value = undefined;
         return verdict.report;

@@ -48,6 +48,8 @@ import { openVerdicts, type Verdicts } from './verdicts.ts';
 /** The state and actions of a kata's page, which the views render and call. */
 export interface Workspace {
   kata: Kata;
+  scoring: PageData['scoring'];
+  rubric: PageData['rubric'];
   language: PageLanguage;
   /** The ID of the stored code. */
   work: string;
@@ -137,6 +139,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const verdicts = openVerdicts({
     grade: runtimes.grade,
     limits: kata.limits,
+    rubric: data.rubric,
     kataVersion: kata.version,
     language,
     chooseRuntime: python?.load ?? runtimes.choose,
@@ -167,6 +170,8 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
 
   return {
     kata,
+    scoring: data.scoring,
+    rubric: data.rubric,
     language,
     work,
     python,

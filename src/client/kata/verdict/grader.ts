@@ -7,6 +7,8 @@ import { emptyReport, reduce } from '../../../grading/core/reduce.ts';
 import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
 import type { Verdict } from '../../../browser/storage/records.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
+import { formatPublicPoints, publicPoints } from '../../../domain/scoring/public-points.ts';
+import type { Rubric } from '../../../domain/scoring/schemas.ts';
 import {
   gradedFiles,
   ownSuites,
@@ -18,6 +20,8 @@ export interface GraderOptions {
   grade: typeof grade;
   limits: Limits;
   kataVersion: number;
+  /** Only for an assignment. */
+  rubric?: Rubric | undefined;
   /** Rejects with a message for the learner. */
   chooseRuntime: (run: AbortSignal) => Runtime | Promise<Runtime>;
   /** Rejects with a message for the learner. */
@@ -47,8 +51,9 @@ export function createGrader(options: GraderOptions): Grader {
       const request = await requestFor(kind, files, options, only);
       const runtime = await options.chooseRuntime(run.signal);
       if (run.signal.aborted) return undefined;
+      const everyStage = kind === 'submit' && options.rubric?.weights !== undefined;
       const report = await options.grade(
-        request,
+        { ...request, everyStage },
         runtime,
         trackReport(options.onReport, run.signal),
         run.signal,
@@ -63,6 +68,17 @@ export function createGrader(options: GraderOptions): Grader {
     },
     stop: () => current?.abort(),
   };
+}
+
+/** What an assignment's page says about the points of the last Submit. Undefined for any other kata. */
+export function describePoints(
+  { rubric, kataVersion }: Pick<GraderOptions, 'rubric' | 'kataVersion'>,
+  verdict: Verdict | undefined,
+): string | undefined {
+  if (!rubric) return undefined;
+  if (!verdict) return 'Choose Submit to see your points.';
+  const points = verdict.kataVersion === kataVersion ? publicPoints(rubric, verdict.report) : undefined;
+  return points ? formatPublicPoints(points) : 'Submit again to see your points.';
 }
 
 /** The files and suites of a Run or a Submit. */

@@ -1,4 +1,4 @@
-import { kindOf, passesOf } from '../../../domain/kata/core-tests.ts';
+import { coreState, kindOf, passesOf } from '../../../domain/kata/core-tests.ts';
 import type { Kata, Stage, TestKind } from '../../../domain/kata/kata.ts';
 import type { Report, StageReport } from '../../../domain/report.ts';
 import { plural } from '../../../domain/text.ts';
@@ -60,6 +60,12 @@ export function advanceOf(
   return passed && next && passedAt?.[passed.id] === submit.at ? { passed, next } : undefined;
 }
 
+/** The stages after the first failed one. They run only for partial credit, and their failures start folded. */
+export function stagesAhead({ stages }: Report): string[] {
+  const failed = stages.findIndex((stage) => coreState(stage) === 'failed');
+  return failed < 0 ? [] : stages.slice(failed + 1).map(({ id }) => id);
+}
+
 /** Identifies a stage's core or edge failures. */
 export const foldKey = (stage: string, kind: TestKind): string => `${stage} ${kind}`;
 
@@ -81,15 +87,15 @@ export function runMarksOf(report: Report): FailureMark[] {
 
 /**
  * One editor mark per line that failures point to, with their number and the first message. Edge failures, and those
- * of the stage `upNext`, get marks only once they are `unfolded`.
+ * of the `folded` stages, get marks only once they are `unfolded`.
  */
 export function failureMarksOf(
   report: Report,
   unfolded: readonly string[] = [],
-  upNext?: string,
+  folded: readonly string[] = [],
 ): FailureMark[] {
   const isShown = (stage: string, kind: TestKind): boolean =>
-    (kind === 'core' && stage !== upNext) || unfolded.includes(foldKey(stage, kind));
+    (kind === 'core' && !folded.includes(stage)) || unfolded.includes(foldKey(stage, kind));
   const inStages = report.stages.flatMap((stage) => [
     ...(isShown(stage.id, 'core') ? stage.failures : []),
     ...stage.tests.flatMap((test) => (isShown(stage.id, kindOf(test)) ? test.failures : [])),

@@ -72,17 +72,17 @@ it('tells core passes from full passes', () => {
   });
 });
 
-it('reports the core result, and announces edge failures as optional', () => {
+it('reports the core result, and announces the edge cases that are left', () => {
   expect(stageSummary(coreOnly)).toBe('1 core test passed');
-  expect(stageAnnouncement('Evict', coreOnly)).toBe('Evict: 1 core test passed. Optional: 1 edge case left.');
+  expect(stageAnnouncement('Evict', coreOnly)).toBe('Evict: 1 core test passed. 1 edge case left.');
   expect(reportSummary(report('failed', stage('store', 'passed'), coreOnly))).toBe('All 2 stages passed.');
   expect(stageSummary(stage('store', 'passed', [test('passed'), edge('passed')]))).toBe('2 tests passed');
 });
 
 it('marks edge failures and those of a newly unlocked stage only when they are unfolded', () => {
   const graded = report('failed', coreOnly, stage('expire', 'failed', [test('failed', [wrong(9)])]));
-  const lines = (unfolded: string[], upNext?: string) =>
-    failureMarksOf(graded, unfolded, upNext).map(({ line }) => line);
+  const lines = (unfolded: string[], ...folded: string[]) =>
+    failureMarksOf(graded, unfolded, folded).map(({ line }) => line);
   expect(lines([])).toEqual([9]);
   expect(lines([], 'expire')).toEqual([]);
   expect(lines([foldKey('evict', 'edge'), foldKey('expire', 'core')], 'expire')).toEqual([7, 9]);

@@ -5,7 +5,7 @@ import { watchTypeCheckerError } from '../../editor/workers.ts';
 import { createWorkspaceEditor, type WorkspaceEditor } from '../../editor/workspace-editor.ts';
 import type { TextPosition } from '../page/printed.ts';
 import type { Workspace } from '../state/workspace.ts';
-import { failureMarksOf, runMarksOf } from '../verdict/stages.ts';
+import { failureMarksOf, runMarksOf, stagesAhead } from '../verdict/stages.ts';
 import { PrintedCode } from './printed-code.tsx';
 import { tabId } from '../../ui/tabs.tsx';
 import { useLazy } from '../../../browser/loading/use-lazy.ts';
@@ -104,5 +104,7 @@ function markFailures(editor: WorkspaceEditor, { verdicts, layout, derived }: Wo
   const verdict = verdicts.results.value[layout.results.value];
   if (!verdict || verdicts.grading.value) return editor.markFailures([]);
   if (layout.results.value === 'run') return editor.markFailures(runMarksOf(verdict.report));
-  editor.markFailures(failureMarksOf(verdict.report, layout.unfolded.value, derived.advance.value?.next.id));
+  const upNext = derived.advance.value?.next.id;
+  const folded = stagesAhead(verdict.report).concat(upNext ?? []);
+  editor.markFailures(failureMarksOf(verdict.report, layout.unfolded.value, folded));
 }

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { GivenAnswer } from '../../../browser/storage/records.ts';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { LabKata } from '../../../lab/model/lab-kata.ts';
+import type { Rubric } from '../../../domain/scoring/schemas.ts';
 
 /** A link to what comes after a challenge. */
 export interface NextStep {
@@ -21,6 +22,8 @@ export interface ChallengePage {
   scenarios: { sealed: string; key: string };
   /** Identifies the challenge and the simulator. A verdict that was stored under another ID is not shown. */
   judgeId: string;
+  /** Only for an assignment. */
+  rubric?: Rubric | undefined;
   /** Set in a review whose repair needs no new component. It has no palette, and its cost is beside the point. */
   isCodeOnly: boolean;
   /** The address of the reference designs. Undefined while the challenge is an open assignment. */

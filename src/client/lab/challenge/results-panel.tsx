@@ -13,6 +13,7 @@ import { FirstAnswer } from './first-answer.tsx';
 import type { ChallengePage } from './page-data.ts';
 import { TestList, type TestListProps } from './test-list.tsx';
 import type { Submission } from './use-submission.ts';
+import { describeDesignPoints } from './design-points.ts';
 
 interface ResultsPanelProps extends Omit<TestListProps, 'challenge'> {
   page: ChallengePage;
@@ -32,11 +33,17 @@ export function ResultsPanel(props: ResultsPanelProps) {
   const { kind } = outcome;
   const problems = new Set([note ?? [], verdict?.problems ?? []].flat());
   const isPass = kind === 'solved' || kind === 'advanced';
+  const points = submission && describeDesignPoints(page, submission);
   return (
     <section class="challenge-verdict" aria-labelledby="verdict-title">
       <h2 id="verdict-title" class={isPass ? 'is-passed' : ''} tabIndex={-1} aria-live="polite">
         {headingOf(props)}
       </h2>
+      {points && (
+        <p class="points">
+          <strong>{points}</strong>
+        </p>
+      )}
       {(kind === 'solved' || kind === 'none') && <FirstAnswer answers={props.answers} />}
       {kind === 'none' && <p>Submit runs all the tests.</p>}
       {kind === 'running' && submission && <Progress {...submission} />}

@@ -120,7 +120,8 @@ export function useSubmission(
             files: Object.assign({}, ...running.map(({ files }) => files)) as Files,
           };
     const verdict = await judgeSubmission(challenge, hidden, sheet, simulatorFor(own), {
-      stopAtFailure: true,
+      // With partial credit, later stages earn points too.
+      stopAtFailure: !page.rubric?.weights,
       maxStages,
       onScenario: (done) => update(({ finished }) => ({ finished: [...finished, done] })),
     });

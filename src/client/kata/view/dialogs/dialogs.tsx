@@ -2,8 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { largeQuery } from '../../state/layout.ts';
 import type { Workspace } from '../../state/workspace.ts';
-import { openEdgeTests } from '../../../../grading/verdict/format.ts';
-import { plural } from '../../../../domain/text.ts';
+import { describeScoring } from '../../../../domain/scoring/scoring.ts';
 import { CopyTestView } from './copy-test-view.tsx';
 import { FilesDialog } from './files-dialog.tsx';
 import { HandIn } from '../../../ui/hand-in.tsx';
@@ -83,7 +82,7 @@ export function Dialogs({ workspace }: { workspace: Workspace }) {
         <FilesDialog workspace={workspace} onDone={() => close('files')} />
       </Dialog>
       <Dialog name="hand-in" title="Hand in">
-        <EdgeTestWarning workspace={workspace} />
+        <HandInPoints workspace={workspace} />
         <HandIn code={workspace.code} onDone={() => close('hand-in')} />
       </Dialog>
       <Dialog name="history" title="History">
@@ -149,15 +148,14 @@ function Dialog({ name, title, closeLabel = 'Close', children }: DialogProps) {
   );
 }
 
-/** A warning before handing in: the page calls edge tests optional, but `grade` counts them by default. */
-function EdgeTestWarning({ workspace }: { workspace: Workspace }) {
-  const stages = workspace.verdicts.results.value.submit?.report.stages ?? [];
-  const open = stages.flatMap(openEdgeTests);
-  if (open.length === 0) return null;
+/** How the work will be scored and, for an assignment, the points of the last Submit. */
+function HandInPoints({ workspace: { derived, scoring } }: { workspace: Workspace }) {
+  const points = derived.points.value;
+  const isStale = derived.stale.submit.value !== undefined;
   return (
     <p>
-      <strong>Your last submission did not pass {plural(open.length, 'edge case')}.</strong> Unless your
-      instructor says otherwise, a stage earns its points only if all its tests pass.
+      {points && <strong>{isStale ? 'Submit again to see the points of this code.' : points} </strong>}
+      {describeScoring(scoring, 'kata')}
     </p>
   );
 }

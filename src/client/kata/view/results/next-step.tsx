@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { passesCore } from '../../../../domain/kata/core-tests.ts';
 import type { Report } from '../../../../domain/report.ts';
+import { countsEdgeTests } from '../../../../domain/scoring/public-points.ts';
 import { chosenTrack } from '../../../reader/tracks/chosen-track.ts';
 import { isWayOn } from '../../../reader/tracks/way-on.ts';
 import type { NextSteps } from '../../page-data.ts';
@@ -23,7 +24,7 @@ export function achievementOf({ kata, derived, verdicts }: Workspace): string | 
   }
   const passesAll = report.state === 'passed';
   // An assignment may have more tests, which run only after handing in.
-  if (kata.assignment === 'open') return `All ${passesAll ? '' : 'core '}tests on this page passed`;
+  if (kata.assignment) return `All ${passesAll ? '' : 'core '}tests on this page passed`;
   const isHardened = passesAll && report.stages.some(({ tests }) => tests.some(({ edge }) => edge));
   return isHardened ? 'Kata solved and hardened' : 'Kata solved';
 }
@@ -87,8 +88,8 @@ function Ending({ workspace, report }: NextStepProps) {
       {solution?.built && <p class="ending-built">{solution.built}</p>}
       {report.state !== 'passed' && (
         <p class="soft">
-          {workspace.kata.assignment ? (
-            'The edge cases below count towards your grade, unless your instructor says otherwise.'
+          {countsEdgeTests(workspace.rubric) ? (
+            'For full points, handle the edge cases below.'
           ) : (
             <>
               Optional: handle the edge cases below to earn the second mark, <em>hardened</em>.

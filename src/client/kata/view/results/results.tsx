@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Report } from '../../../../domain/report.ts';
 import { corePasses } from '../../../../browser/storage/passes.ts';
 import type { Workspace } from '../../state/workspace.ts';
-import { stageRows } from '../../verdict/stages.ts';
+import { stageRows, stagesAhead } from '../../verdict/stages.ts';
 import { testFiles } from '../../../../grading/verdict/submission.ts';
 import { GradeButtons } from '../grade-buttons.tsx';
 import { Tabs, tabId } from '../../../ui/tabs.tsx';
@@ -93,12 +93,19 @@ function KataStages({ workspace, report }: { workspace: Workspace; report: Repor
   const { kata, verdicts, derived } = workspace;
   const isRunning = verdicts.grading.value?.kind === 'submit';
   const upNext = isRunning ? undefined : derived.advance.value?.next.id;
+  const ahead = report ? stagesAhead(report) : [];
   return (
     <>
       {!report && !isRunning && <p class="soft intro">Submit runs the hidden tests, stage by stage.</p>}
       <ol class="stage-results">
         {stageRows(kata.stages, corePasses(verdicts.results.value), report).map((row) => (
-          <StageView key={row.id} workspace={workspace} {...row} isUpNext={row.id === upNext} />
+          <StageView
+            key={row.id}
+            workspace={workspace}
+            {...row}
+            isUpNext={row.id === upNext}
+            isAhead={ahead.includes(row.id)}
+          />
         ))}
       </ol>
     </>
@@ -129,10 +136,10 @@ function OwnTests({ workspace, report }: { workspace: Workspace; report: Report 
   );
 }
 
-/** Scrolls just far enough to show the first failure whole, but never past its title or a new pass. */
+/** Scrolls just far enough to show the first failure whole, but never past its title, a new pass or the points. */
 function showFirstFailure(body: HTMLElement): void {
   const failure = body.querySelector('.failure');
-  if (!failure || body.querySelector('.ending')) return;
+  if (!failure || body.querySelector('.ending, .points')) return;
   const { top, bottom } = (failure.closest('.test') ?? failure).getBoundingClientRect();
   const pane = body.getBoundingClientRect();
   body.scrollBy({ top: Math.max(0, Math.min(bottom - pane.bottom, top - pane.top)), behavior: 'instant' });

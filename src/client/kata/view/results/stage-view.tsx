@@ -20,6 +20,7 @@ import { StageHelp } from './stage-help.tsx';
 import { StatusIcon } from './status-icon.tsx';
 import { TestsView } from './tests-view.tsx';
 import type { Stage, TestKind } from '../../../../domain/kata/kata.ts';
+import { countsEdgeTests } from '../../../../domain/scoring/public-points.ts';
 import { CopyTestButton } from './copy-test-button.tsx';
 
 interface StageProps {
@@ -31,6 +32,8 @@ interface StageProps {
   access?: StageAccess;
   /** This submission unlocked the stage, so its failures are expected, and start folded. */
   isUpNext?: boolean;
+  /** An earlier stage has failed, so this one starts folded. */
+  isAhead?: boolean;
   /** The report is from a file. It may be large, so a stage is rendered only while it is unfolded. */
   isFromFile?: boolean;
 }
@@ -43,7 +46,7 @@ const accessLabels: Record<StageAccess, string> = {
 
 /** A stage's title, core result and tests, then its edge cases. A passed stage of the kata is collapsed. */
 export function StageView(props: StageProps) {
-  const { title, report, access, isUpNext = false, isFromFile = false } = props;
+  const { title, report, access, isUpNext = false, isAhead = false, isFromFile = false } = props;
   const status = isUpNext ? 'open' : ((report && coreState(report)) ?? access ?? 'pending');
   const summary = report ? stageSummary(report) : access ? accessLabels[access] : 'not run';
   const head = (
@@ -58,7 +61,9 @@ export function StageView(props: StageProps) {
       </span>
     </h3>
   );
-  const fold = isUpNext || isFromFile ? foldOf(props, 'core') : { open: !access || status !== 'passed' };
+  const fold =
+    isUpNext || isAhead || isFromFile ? foldOf(props, 'core') : { open: !access || status !== 'passed' };
+  const showsEdges = isAhead ? fold.open || status === 'passed' : !isUpNext;
   return (
     <li class="stage-result" data-standing={status}>
       {report ? (
@@ -69,7 +74,7 @@ export function StageView(props: StageProps) {
       ) : (
         head
       )}
-      {report && !isUpNext && <EdgeResults {...props} report={report} />}
+      {report && showsEdges && <EdgeResults {...props} report={report} />}
     </li>
   );
 }
@@ -144,7 +149,7 @@ function EdgeResults(props: ResultsProps) {
   };
   return (
     <details class="folded edge-results" {...fold}>
-      <summary>{goalsSummary(goals)}</summary>
+      <summary>{goalsSummary(goals, countsEdgeTests(workspace.rubric))}</summary>
       {fold.open && (
         <>
           <p class="soft">

@@ -34,6 +34,7 @@ export function VerdictLine({ workspace, running, verdict, view }: VerdictLinePr
   const status = statusOf(report);
   const note = workspace.runtimes.noteOn(report);
   const stale = workspace.derived.stale[view].value;
+  const points = view === 'submit' && workspace.derived.points.value;
   return (
     <div class="verdict">
       <p>
@@ -46,6 +47,11 @@ export function VerdictLine({ workspace, running, verdict, view }: VerdictLinePr
           {report.durationMs !== undefined && `, ${formatDuration(report.durationMs)}`}, {formatTime(at)}
         </span>
       </p>
+      {points && (
+        <p class="points">
+          <strong>{points}</strong>
+        </p>
+      )}
       {stale && <p class="stale">{stale}</p>}
       {note && <p class="soft">{note}</p>}
     </div>

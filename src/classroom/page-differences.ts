@@ -1,0 +1,28 @@
+import { challengeId, isChallengeId } from '../domain/course/challenge.ts';
+import type { Weights } from '../domain/scoring/scoring.ts';
+import type { Exercises } from './load-exercises.ts';
+import { describeCredit, weightsFor, type Settings } from './results/settings.ts';
+
+/** A warning for each assignment that `settings` score differently from its page. */
+export function describePageDifferences(course: Exercises, settings: Settings): string[] {
+  const { katas, challenges = [], scorings } = course;
+  const assigned = [
+    ...katas.flatMap(({ kata }) => (kata.assignment ? kata.slug : [])),
+    ...challenges.flatMap(({ challenge }) => (challenge.assignment ? challengeId(challenge.slug) : [])),
+  ];
+  return settings.katas.flatMap((id) => {
+    const used = weightsFor(settings, id);
+    const onPage = weightsFor({ scorings }, id);
+    if (!assigned.includes(id) || giveSamePoints(id, used, onPage)) return [];
+    const advice = settings.weights
+      ? 'Set the scoring in `content/scoring.yaml` instead of with `--partial` or `--weights`.'
+      : 'Run `grade` again to apply `content/scoring.yaml`.';
+    return `The points for \`${id}\` will differ from those on its page: they use ${describeCredit(used)}, and the page uses ${describeCredit(onPage)}. ${advice}`;
+  });
+}
+
+/** Only the ratio matters, and a challenge has no edge tests. */
+function giveSamePoints(id: string, one: Weights | undefined, other: Weights | undefined): boolean {
+  if (!one || !other) return one === other;
+  return isChallengeId(id) || one.edge * other.core === other.edge * one.core;
+}

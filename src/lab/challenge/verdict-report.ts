@@ -1,0 +1,51 @@
+import type { Failure, Report, TestReport } from '../../domain/report.ts';
+import { budgetTest, challengeStage } from '../../domain/scoring/points.ts';
+import type { Measurement } from '../engine/measure.ts';
+import { describeCost } from './describe.ts';
+import type { Verdict } from './judge.ts';
+import type { Challenge } from './schema.ts';
+
+/** The details of a failed run. A private scenario is in no stage. */
+export type ExplainRun = (result: Measurement, isInStage: boolean) => Partial<Failure>;
+
+/** The verdict on a design in the form of a kata's, from which points and feedback are made. */
+export function verdictReport(
+  challenge: Challenge,
+  verdict: Verdict<Measurement>,
+  explain?: ExplainRun,
+): Report {
+  const { problems, answer, cost } = verdict;
+  const scenarios = answer ? [answer, ...verdict.scenarios] : verdict.scenarios;
+  const tests = scenarios.map(({ id, title, missed, result }) => {
+    const stage = challenge.handlers?.stages.find((one) => one.scenarios.includes(id));
+    const details = result && explain?.(result, stage !== undefined);
+    return toTest(id, stage ? [stage.title, title] : [title], missed, details);
+  });
+  if (cost !== undefined) {
+    const text = describeCost(challenge, verdict);
+    tests.push(
+      cost <= challenge.budget
+        ? toTest(budgetTest, ['Budget', text], [])
+        : toTest(budgetTest, ['Budget'], [text]),
+    );
+  }
+  const state = verdict.state === 'solved' ? 'passed' : 'failed';
+  const failures = problems.map((message) => ({ kind: 'error' as const, message }));
+  const [message] = scenarios.find(({ isFault }) => isFault)?.missed ?? [];
+  return {
+    run: challenge.slug,
+    ...(message !== undefined && { death: { kind: 'crash', message } }),
+    state,
+    stages: [{ id: challengeStage.id, state, tests, failures, console: [] }],
+  };
+}
+
+/** `details` explain the first failure. */
+const toTest = (id: string, path: string[], missed: string[], details?: Partial<Failure>): TestReport => ({
+  id,
+  stage: challengeStage.id,
+  path,
+  outcome: missed.length === 0 ? 'passed' : 'failed',
+  failures: missed.map((message, index) => ({ kind: 'assertion', message, ...(index === 0 && details) })),
+  console: [],
+});
