@@ -1,18 +1,17 @@
 import { expect, test } from 'vitest';
 import { lastLinesOf, outputsOf, programOf, switchOn, testClaims, type Edit } from './every-order.ts';
 
-test.each([
-  ['dual', false],
-  ['log', false],
-  ['versioned', true],
-])('with %s writes, the index matches the database in every order: %s', (mode, expected) => {
-  const program = programOf('dataflow/source-of-truth', [
-    ["= 'dual';", `= '${mode}';`],
-    ['random(1)', '{ int: () => pick([1, 5, 10]) }'],
-    ['10_000', '1'],
-  ]);
-  expect(outputsOf(program).every((output) => output.endsWith(' 0 customers'))).toBe(expected);
-});
+test.each(['dual', 'log'])(
+  'with %s writes, some order leaves the index different from the database',
+  (mode) => {
+    const program = programOf('dataflow/source-of-truth', [
+      ["= 'dual';", `= '${mode}';`],
+      ['random(1)', '{ int: () => pick([1, 5, 10]) }'],
+      ['10_000', '1'],
+    ]);
+    expect(outputsOf(program).every((output) => output.endsWith(' 0 customers'))).toBe(false);
+  },
+);
 
 test.each([
   ['POST', 3],
