@@ -1,18 +1,38 @@
 import { afterAll, expect, it } from 'vitest';
 import { openSimulationPool } from '../../../src/checks/challenge/simulation-pool.ts';
 import { judge } from '../../../src/lab/challenge/judge.ts';
-import type { Reference } from '../../../src/lab/challenge/schema.ts';
+import type { Challenge, Reference } from '../../../src/lab/challenge/schema.ts';
+import { componentSchemas } from '../../../src/lab/model/components.ts';
+import { sum } from '../../../src/domain/sum.ts';
 import { loadChallenges } from '../../../src/loaders/challenges/challenges.ts';
 
 const pool = openSimulationPool();
 afterAll(() => pool.close());
 
-for (const { challenge, scenarios, references } of await loadChallenges()) {
+/** The requests per second that a brief announces: the total in its text, or else the sum of the listed rates. */
+function statedRate({ components }: Challenge, brief: string): number {
+  const total = /expect about ([\d,]+) requests per second/.exec(brief.replaceAll(/\s+/g, ' '))?.[1];
+  if (total) return Number(total.replace(',', ''));
+  const clients = Object.values(components).filter(({ kind }) => kind === 'clients');
+  const operations = clients.flatMap(({ kind, settings }) => {
+    const parsed = componentSchemas.clients.parse({ ...settings, kind, calls: [{ to: 'any' }] });
+    return Object.values(parsed.operations ?? {});
+  });
+  return sum(operations.map(({ perSecond }) => perSecond));
+}
+
+for (const { challenge, scenarios, references, brief } of await loadChallenges()) {
   const { name, parts, handlers } = references[0] as Reference;
   it(`the reference ${name} solves ${challenge.slug}`, { timeout: 600_000 }, async () => {
     const verdict = await judge(challenge, scenarios, parts, pool.simulate, { handlers });
     const missed = verdict.scenarios.flatMap((scenario) => scenario.missed);
     expect([...verdict.problems, ...missed]).toEqual([]);
     expect(verdict.state).toBe('solved');
+
+    // A workload can send more than its listed rates, and a learner sizes the design from the brief.
+    if (!challenge.handlers || challenge.investigation) return;
+    const measured = verdict.scenarios.find(({ id }) => id === 'normal')?.result?.offered ?? 0;
+    const deviation = Math.abs(measured / statedRate(challenge, brief) - 1);
+    expect(deviation, `the brief's deviation from ${measured} requests per second`).toBeLessThan(0.1);
   });
 }
