@@ -137,7 +137,7 @@ export class CallLog {
     this.call.testActions = this.#testActions.read('action');
     for (const [index, lines] of this.#outgoing) {
       const step = this.#log.steps[index];
-      if (step) step.outgoing = lines.read('call');
+      if (step) step.outgoing = lines.read('call')?.map((text) => text.trimStart());
     }
   }
 

@@ -23,7 +23,7 @@ export interface Cause {
   isLastOfSeveral: boolean;
 }
 
-/** An object whose identity was not recorded, such as a pending promise. */
+/** An object whose identity was not recorded, because it was beyond a step's limit. */
 export const someObject: unique symbol = Symbol('some object');
 
 /** A value as text, or an object's reference. */
@@ -36,7 +36,7 @@ export type Probe = (position: number) => Reading | undefined;
 const isUndecided = (one: Reading | undefined, other: Reading): boolean =>
   typeof one === 'number' && other === someObject;
 
-/** An object that becomes known, as a promise does when it is awaited, has not been replaced. */
+/** An object that comes within the limit need not have been replaced. */
 const hasChanged = (before: Reading | undefined, after: Reading): boolean =>
   before !== undefined && before !== after && !isUndecided(after, before);
 

@@ -167,3 +167,11 @@ it('does not credit a field’s initialiser with the fields after it', async () 
     'Changed by line 5: this.b new 1',
   ]);
 });
+
+it('notices that a pending promise is replaced, but takes its value for no change', async () => {
+  const moments = await record(
+    'export async function main(p) {\np = Promise.resolve(1);\nawait p;\nreturn; }',
+    [Promise.resolve(0)],
+  );
+  expect(statementsOf(moments)).toEqual(['Changed by line 2: p Promise {…} another Promise {…}']);
+});

@@ -26,12 +26,17 @@ interface Difference {
 const isUnrecorded = (value: Value): boolean =>
   typeof value === 'string' && /^[\w$]* ?[[{(]+…[\]})]+$/.test(value);
 
-export function haveSameValue(a: Entry | undefined, b: Entry | undefined): boolean {
-  if (!a || !b) return false;
+function isSame(one: Value, other: Value): boolean {
   // The limit moves from step to step, which changes nothing in the program.
-  if (typeof a[1] !== typeof b[1]) return isUnrecorded(a[1]) || isUnrecorded(b[1]);
-  return identityOf(a[1]) === identityOf(b[1]);
+  if (typeof one !== typeof other) return isUnrecorded(one) || isUnrecorded(other);
+  return identityOf(one) === identityOf(other);
 }
+
+export const haveSameValue = (one: Entry | undefined, other: Entry | undefined): boolean =>
+  one !== undefined && other !== undefined && isSame(one[1], other[1]);
+
+const isSameEntry = (one: Entry, other: Entry | undefined): boolean =>
+  other !== undefined && isSame(one[0], other[0]) && isSame(one[1], other[1]);
 
 /** A set's item is identified by its value, and any other entry by its key. */
 const idOf = ([key, value]: Entry): string | number => identityOf(key === '' ? value : key);
@@ -60,8 +65,12 @@ function compareObjects(before: ObjectState, after: ObjectState): Difference[] {
   return compareByKey(old, current);
 }
 
+const hasUnrecordedKeys = ({ kind, entries }: ObjectState): boolean =>
+  (kind === 'map' || kind === 'set') && entries.some(([key, value]) => isUnrecorded(key || value));
+
 /** An entry that seems new may have been among the omitted ones, and one that seems gone may now be. */
 function isCertain({ old, current }: Difference, before: ObjectState, after: ObjectState): boolean {
+  if ([before, after].some(hasUnrecordedKeys)) return false;
   if (!old) return !before.omitted;
   return current !== undefined || !after.omitted;
 }
@@ -80,6 +89,9 @@ function readEntry({ entries, omitted }: ObjectState, wanted: Entry): Reading | 
   return omitted ? undefined : absent;
 }
 
+/** In characters. */
+const valueRoom = 90;
+
 /** The texts of an entry before and after. */
 export function describeValues(
   earlier: Moment,
@@ -87,14 +99,15 @@ export function describeValues(
   old: Entry | undefined,
   current: Entry | undefined,
 ): Pick<Finding, 'before' | 'after'> {
-  const before = old && preview(earlier, old[1]).text;
-  const after = current && preview(later, current[1]).text;
+  const before = old && preview(earlier, old[1], valueRoom).text;
+  const after = current && preview(later, current[1], valueRoom).text;
   return { before, after: before === after ? `another ${after}` : after };
 }
 
 /** The former index of a map's or set's last entry, if it has overtaken another. */
 function movedFrom(before: ObjectState, after: ObjectState, last: Entry): number | undefined {
-  if (after.kind === 'array' || after.kind === 'object' || after.omitted) return undefined;
+  if (after.kind === 'array' || after.kind === 'object' || after.omitted || hasUnrecordedKeys(after))
+    return undefined;
   const oldIndex = before.entries.findIndex((entry) => idOf(entry) === idOf(last));
   const kept = new Set(after.entries.map(idOf));
   const hasMoved = oldIndex >= 0 && before.entries.slice(oldIndex + 1).some((entry) => kept.has(idOf(entry)));
@@ -111,6 +124,10 @@ function describeWhole(
   before: ObjectState,
   after: ObjectState,
 ): Pick<Finding, 'before' | 'after'> | undefined {
+  const isUnchanged =
+    before.entries.length === after.entries.length &&
+    after.entries.every((entry, index) => isSameEntry(entry, before.entries[index]));
+  if (isUnchanged) return undefined;
   const was = previewObject(earlier, before, smallCollection);
   const is = previewObject(now, after, smallCollection);
   if (after.kind === 'object' || !was.isWhole || !is.isWhole || was.text === is.text) return undefined;

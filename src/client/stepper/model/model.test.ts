@@ -192,6 +192,9 @@ describe('changes', () => {
 
   it('ignores an object that drops out of the recording', () => {
     expect(changesOf(object('Ring', { last: 1 }), object('Ring', { last: 'Point {…}' }))).toEqual([]);
+    expect(changesOf(array([1]), array(['{…}']))).toEqual([]);
+    const setOf = (item: Value): ObjectState => ({ kind: 'set', name: 'Set', entries: [['', item]] });
+    expect(changesOf(setOf({ ref: 1 }), setOf('{…}'))).toEqual([]);
   });
 
   it('does not call an entry new or removed when it moves into or out of the recorded part of a map', () => {

@@ -47,7 +47,7 @@ export function previewObject(moment: Moment, state: ObjectState, room: number):
   const name = isPlain ? '' : state.name;
   const count = state.kind === 'object' || isWhole ? '' : `(${size})`;
   const body = state.kind === 'array' ? `[${items}]` : `{${items}}`;
-  return { text: `${name}${count} ${body}`.trimStart(), isWhole };
+  return { text: `${name}${count} ${body}`.trimStart(), isWhole: isWhole || state.entries.length === 0 };
 }
 
 function previewEntry(moment: Moment, { kind }: ObjectState, entry: Entry, room: number): Preview {

@@ -84,8 +84,7 @@ function inspectObject(object: object): Contents | string {
   if (typeof object === 'function') return `function ${nameOf(object)}`.trim();
   if (object === globalThis) return 'globalThis';
   if (object instanceof Error) return inspectError(object);
-  const fulfilment = object instanceof Promise && fulfilmentOf(object);
-  if (fulfilment) return { kind: 'object', name: 'Promise', members: [['value', fulfilment.value]], size: 1 };
+  if (object instanceof Promise) return promiseContents(object);
   const disk = nodeDisks.get(object);
   if (disk) return withFields({ kind: 'object', name: '', members: [], size: 0 }, disk.contents);
   const constructor = classOf(object);
@@ -96,6 +95,17 @@ function inspectObject(object: object): Contents | string {
   if (constructor && !isLearners) return httpContents(object) ?? opaqueText(object, name);
   const contents = withFields({ kind: 'object', name, members: [], size: 0 }, object);
   return isLearners ? contents : withoutInternals(contents);
+}
+
+/** Its value counts as left out until it is known. */
+function promiseContents(promise: Promise<unknown>): Contents {
+  const fulfilment = fulfilmentOf(promise);
+  return {
+    kind: 'object',
+    name: 'Promise',
+    members: fulfilment ? [['value', fulfilment.value]] : [],
+    size: 1,
+  };
 }
 
 function collectionOf(object: object, name: string): Contents | undefined {

@@ -4,7 +4,7 @@ import type { StepsRequest } from '../../state/step-recorder.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { useSteps } from '../../state/use-steps.ts';
 
-/** What it takes to step through a failed test. */
+/** What it takes to step through a test. */
 export interface Stepping {
   workspace: Workspace;
   request: StepsRequest;
