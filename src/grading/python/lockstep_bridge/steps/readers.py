@@ -139,10 +139,11 @@ def _read_exception(layout: Layout, error: BaseException) -> str | Contents:
     return Contents("object", name_of(type(error)), {**fields, "args": arguments})
 
 
-def _future_text(future: "asyncio.Future[Any]") -> str:
+def _read_future(future: "asyncio.Future[Any]") -> Contents:
     """Reading its result would mark an exception as retrieved."""
     state = "finished" if asyncio.Future.done(future) else "pending"
-    return f"<{name_of(type(future))} {'cancelled' if asyncio.Future.cancelled(future) else state}>"
+    fields = {"state": "cancelled" if asyncio.Future.cancelled(future) else state}
+    return Contents("object", name_of(type(future)), fields)
 
 
 @lru_cache
@@ -155,7 +156,6 @@ _TEXT_READERS: list[tuple[Any, Reader]] = [
     (bytes, partial(_string_text, bytes)),
     (int, _int_text),
     (BaseException, _exception_text),
-    (asyncio.Future, _future_text),
     (type, lambda cls: f"<class {name_of(cls)}>"),
     (FunctionType, lambda function: f"<function {function.__name__.strip('<>')}>"),
     (MethodType, lambda method: text_of(method.__func__, 0)),
@@ -172,6 +172,8 @@ def _object_reader(cls: type) -> Reader:
     fields: Callable[[object], dict[str, Any]] = Layout(cls).fields if has_fields else lambda _: {}
     if cls is tuple:
         return _read_tuple
+    if issubclass(cls, asyncio.Future):
+        return _read_future
     if cls is Env:
         return _read_env
     if cls is Request:

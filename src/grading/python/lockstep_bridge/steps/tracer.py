@@ -103,11 +103,11 @@ def _is_incidental(frame: FrameType) -> bool:
 
 
 def _on_start(code: CodeType, _offset: int) -> object:
-    if code in _EFFECTS:
+    if not _is_traced(code):
+        if code not in _EFFECTS:
+            return _monitoring.DISABLE
         _note_effect(sys._getframe(1))
         return None
-    if not _is_traced(code):
-        return _monitoring.DISABLE
     frame = sys._getframe(1)
     if len(_stack) > _RESERVED_FRAMES:
         _check_depth()
