@@ -1,5 +1,9 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { cleanUp, createFolder, Run } from '../../content/tests/run/running-kata.ts';
+import { startCommand } from '../../src/cli/folder-commands.ts';
+import { katasDir } from '../../src/loaders/katas/katas.ts';
 import { listenOnLoopback, textReply } from '../../src/local/run/loopback-server.ts';
 
 test.afterEach(cleanUp);
@@ -33,4 +37,16 @@ test('`run` serves the URL shortener to a browser: a form, a short link and a re
   } finally {
     destination.close();
   }
+});
+
+test('`run` serves a Python folder, which has the library that its starter imports', async ({ request }) => {
+  const dir = test.info().outputPath('folder');
+  await startCommand(katasDir, 'url-shortener', dir, 'python');
+  expect(existsSync(join(dir, 'lockstep/web.py'))).toBe(true);
+  const run = await new Run(dir).ready();
+  expect(run.output).toContain('Your code is still the starter');
+  const url = 'https://example.com/';
+  const created = await request.post(`${run.url}/api/links`, { data: { url } });
+  const stored = await request.get(created.headers()['location'] ?? '');
+  expect(await stored.json()).toMatchObject({ url });
 });

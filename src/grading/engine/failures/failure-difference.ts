@@ -14,7 +14,7 @@ export interface Difference {
   isPosition?: boolean;
   /** Expected and received, printed. */
   sides: [string, string];
-  /** Set if the place is a list with an item too few or too many. */
+  /** Set if the place is a list with an item too few or too many, or a dict that lacks a key. */
   item?: { isMissing: boolean; name: string | undefined; printed: string };
 }
 
@@ -47,6 +47,9 @@ export function firstDifference(
       const item = (isMissing ? (left as Values) : right)[key];
       return { parts: [], sides, item: { isMissing, name: messageName(item), printed: print(item) } };
     }
+    // Python prints both JSON's `null` and a missing value as `None`.
+    if (wording.python && left[key] === null && !(key in right))
+      return { parts: [], sides, item: { isMissing: true, name: `key ${code(key)}`, printed: print(null) } };
     const found = firstDifference(left[key], right[key], equality, [...ancestors, expected]);
     // The only item of a list needs no name.
     const isOnly = isList && left.length === 1 && right['length'] === 1 && !messageName(right[key]);

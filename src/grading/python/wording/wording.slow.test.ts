@@ -71,6 +71,7 @@ const cases = {
   none: 'store.keys().map(String)',
   items: 'expect(store.top().map(({ ttlMs }) => `${ttlMs} ms`)).toEqual([])',
   number: 'expect(store.count()).toBe(1)',
+  nullField: `expect(store.asKey('a'), 'the body').toMatchObject({ b: null })`,
   method: 'store.dropAll()',
   unannotated: 'store.echo(null).map(String)',
   definition: 'new py.LruCache()',
