@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { handIn, zip } from './class-fixture.ts';
 import { FakeClass, full, half, work } from './fake-class-fixture.ts';
+import { withRememberedScoring } from './results/settings.ts';
 
 const onTime = { 'ada_1_91_counter.ts': full, 'bo_2_92_counter.ts': half };
 
@@ -68,6 +69,28 @@ it('applies partial credit to earlier rows too', async () => {
   const { points, warnings } = await room.grade(onTime, { weights: { core: 1, edge: 1 } });
   expect(points).toEqual(['ada 100', 'bo 50', 'cy 75']);
   expect(warnings).not.toContain('other tests');
+});
+
+it('remembers partial credit and the choice of attempt, until they are dropped', async () => {
+  const room = new FakeClass();
+  await room.grade(
+    { 'cy_3_93_counter.ts': work('one three') },
+    { weights: { core: 1, edge: 1 }, policy: 'best' },
+  );
+  const worse = { 'cy_3_94_counter.ts': work('one') };
+  const { points, warnings } = await room.grade(worse);
+  expect(points).toEqual(['cy 75']);
+  expect(warnings).toContain('`--no-partial` drops them');
+  expect((await room.grade(worse, { policy: 'latest' })).points).toEqual(['cy 25']);
+  await room.grade(worse, { dropsWeights: true });
+  expect((await room.grade(worse)).points).toEqual(['cy 0']);
+});
+
+it('remembers no weights for another kata, or after the course’s scoring has changed', () => {
+  const earlier = [{ katas: ['tiny'], weights: { core: 2, edge: 1 } }];
+  const rescored = { katas: ['tiny'], scorings: { tiny: { core: 1, edge: 0 } } };
+  expect(withRememberedScoring(rescored, earlier).weights).toBeUndefined();
+  expect(withRememberedScoring({ katas: ['other'] }, earlier).weights).toBeUndefined();
 });
 
 it('gives no grade until every solution has run, and then counts the best', async () => {

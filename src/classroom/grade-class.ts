@@ -9,12 +9,14 @@ import type { StoredEntry } from './results/ledger-entry.ts';
 import type { Exercises } from './load-exercises.ts';
 import type { GradeRow } from './row.ts';
 import {
+  describeRemembered,
   readSettings,
   saveSettings,
   settingsOf,
   type GradingOptions,
   type Settings,
   weightsFor,
+  withRememberedScoring,
 } from './results/settings.ts';
 import { isInShard, markShard, type Shard } from './shard.ts';
 import { createRowPrinter } from './students/row-printer.ts';
@@ -58,13 +60,14 @@ export async function gradeClass(
     toSearch(request),
     isOtherAssignment,
   );
-  const settings: Settings = {
+  const given: Settings = {
     ...request.options,
     katas: [...new Set(expected.map(({ kata = '' }) => kata))],
     scorings: request.scorings,
     shards: { count: shard.count, batch },
     downloads,
   };
+  const settings = withRememberedScoring(given, earlier);
   const graders = await createGraders(request.course ?? request, concurrency);
   const isOurs = ({ student, source }: Pick<StoredEntry, 'student' | 'source'>): boolean =>
     isInShard(shard, student?.key ?? source);
@@ -114,7 +117,11 @@ export async function gradeClass(
     await markShard(ledger.dir, shard, batch, false);
     for (const assignment of term.assignments) await gradeAll(assignment);
     await markShard(ledger.dir, shard, batch, ok);
-    return { ok, term };
+    const warnings = async (): Promise<string[]> => [
+      ...describeRemembered(given, settings),
+      ...(await term.warnings()),
+    ];
+    return { ok, term: { ...term, warnings } };
   } finally {
     await graders.close();
   }

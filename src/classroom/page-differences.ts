@@ -15,7 +15,7 @@ export function describePageDifferences(course: Exercises, settings: Settings): 
     const onPage = weightsFor({ scorings }, id);
     if (!assigned.includes(id) || giveSamePoints(id, used, onPage)) return [];
     const advice = settings.weights
-      ? 'Set the scoring in `content/scoring.yaml` instead of with `--partial` or `--weights`.'
+      ? 'Set the scoring in `content/scoring.yaml`, or return to it with `grade --no-partial`.'
       : 'Run `grade` again to apply `content/scoring.yaml`.';
     return `The points for \`${id}\` will differ from those on its page: they use ${describeCredit(used)}, and the page uses ${describeCredit(onPage)}. ${advice}`;
   });

@@ -158,7 +158,15 @@ it.each([canvas, moodle])(
         const input = lms === 'canvas' ? join(dir, 'submissions.zip') : saved;
         await writeFile(input, await readFile(saved));
         await writeFile(join(dir, 'roster.csv'), roster(kata, grades).join('\n'));
-        const all = { ...options, kata, out, roster: join(dir, 'roster.csv'), separator: 'comma' };
+        const all = {
+          partial: false,
+          attempt: 'latest',
+          ...options,
+          kata,
+          out,
+          roster: join(dir, 'roster.csv'),
+          separator: 'comma',
+        };
         lastOptions.set(kata, all);
         const grade = (more?: CommandOptions) =>
           outputOf(() => gradeCommand(katas, [input], { ...all, ...more }));

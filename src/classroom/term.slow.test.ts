@@ -191,9 +191,7 @@ it('leaves the first assignment alone, and lists who did not hand in each', asyn
   await grade({ ...second, 'ada_1_97_tally.ts': half, 'bo_2_98_counter.ts': full }, gradebook(), {
     kata: undefined,
   });
-  expect(await grade({ 'ada_1_97_tally.ts': half }, gradebook())).toContain(
-    'now scored with no partial credit',
-  );
+  expect(await grade({ 'ada_1_97_tally.ts': half }, gradebook())).toContain('the weights 2:1 apply');
   expect(await points()).toEqual([
     'Ada second 50',
     'Ada tiny 100',

@@ -86,6 +86,7 @@ const gradeOptions = [
   option('--out <folder>', 'write the reports and the LMS’s files here, and resume from here if interrupted'),
   ...studentOptions,
   ...resultOptions,
+  option('--no-partial', 'drop the --partial or --weights that the --out folder remembers'),
   option('--jobs <number>', 'how many submissions to grade concurrently (default: one per core)'),
   option('--points', 'print points instead of stages'),
   option('--shard <i/n>', 'grade only shard i of n; `kata merge` combines the shards'),

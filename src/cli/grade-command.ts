@@ -32,6 +32,9 @@ export async function gradeCommand(
   await checkPaths(paths);
   const shard = options.shard === undefined ? undefined : parseShard(options.shard);
   const grading = await readGradingOptions(options);
+  // Only an output folder remembers a scoring. The ledger of an interrupted command must not.
+  if (options.partial === false || options.out === undefined) grading.dropsWeights = true;
+  if (options.out === undefined) grading.policy ??= 'latest';
   const concurrency = readJobs(options);
   const separator = readSeparator(options);
   const loaded = await loadExercises(folder, options);

@@ -8,7 +8,7 @@ import { newCourse } from '../cli/new-course.ts';
 import { root } from '../loaders/root.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
-const course = join(tempFolderForFile(), 'course');
+const course = tempFolderForFile();
 const patiently = { timeout: 150_000, interval: 200 };
 
 /** Starts the server on a free port until the test ends, and returns its host. */

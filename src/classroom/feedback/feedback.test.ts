@@ -70,8 +70,8 @@ it('writes partial credit, and feedback without private tests or other students'
   expect(page).not.toMatch(/<script|<b>/);
 });
 
-it('shows private tests on request, and counts whole stages by default', async () => {
-  await grade({ revealPrivate: true });
+it('shows private tests on request, and counts whole stages without partial credit', async () => {
+  await grade({ revealPrivate: true, partial: false });
   expect((await unzip('canvas-feedback.zip'))['birch_2_92_feedback.txt']).toMatch(
     /: 0 of 100 points[^]*adds a confidential number/,
   );

@@ -1,5 +1,6 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import {
   type Weights,
@@ -23,6 +24,8 @@ export interface GradingOptions {
   policy?: AttemptPolicy | undefined;
   /** From `--partial` or `--weights`, which override the course's scoring. */
   weights?: Weights | undefined;
+  /** From `--no-partial`: the `weights` of an earlier command no longer hold. */
+  dropsWeights?: boolean | undefined;
   revealPrivate?: boolean | undefined;
   /** Whether the import replaces grades that were changed in the LMS. */
   overwrite?: boolean | undefined;
@@ -75,6 +78,39 @@ export function withRemembered(own: Settings, earlier: readonly Settings[]): Set
   return { ...own, roster: last('roster'), groups: last('groups'), column: last('column') };
 }
 
+/**
+ * Takes the weights and the choice of attempt from the last command for each kata, if these agree and `own` has none.
+ * A change of the course's scoring is newer than those weights, and ends them.
+ */
+export function withRememberedScoring(own: Settings, earlier: readonly Settings[]): Settings {
+  // An unreadable submission names no kata.
+  const katas = own.katas.filter((kata) => kata !== '');
+  const policies = katas.map((kata) => settingsOf(earlier, kata)?.policy);
+  const weights = katas.map((kata) => {
+    const last = settingsOf(earlier, kata);
+    const [before, now] = [last, own].map((settings) => settings?.scorings?.[kata] ?? allOrNothing);
+    return own.dropsWeights || !isDeepStrictEqual(before, now) ? undefined : last?.weights;
+  });
+  return {
+    ...own,
+    weights: own.weights ?? commonValue(weights),
+    policy: own.policy ?? commonValue(policies),
+  };
+}
+
+const commonValue = <T>([first, ...rest]: readonly T[]): T | undefined =>
+  rest.every((value) => isDeepStrictEqual(value, first)) ? first : undefined;
+
+/** Says what `withRememberedScoring` has added to the `given` settings. */
+export function describeRemembered(given: Settings, { weights, policy }: Settings): string[] {
+  const notes: string[] = [];
+  if (weights && !given.weights)
+    notes.push(`As in the last command, ${describeCredit(weights)} apply. \`--no-partial\` drops them.`);
+  if (policy === 'best' && !given.policy)
+    notes.push('As in the last command, the best attempt counts. `--attempt latest` changes that.');
+  return notes;
+}
+
 /** The weights that hold for a kata. Undefined if its stages earn all their points or none. */
 export const weightsFor = (
   { weights, scorings }: Pick<Settings, 'weights' | 'scorings'>,
@@ -87,7 +123,7 @@ export const describeCredit = (weights: Weights | undefined): string =>
 const scoringOf = (settings: Settings, kata: string): string =>
   `${describeCredit(weightsFor(settings, kata))} and the ${settings.policy ?? 'latest'} attempt`;
 
-/** A forgotten `--partial` changes the points of a whole class. */
+/** Another scoring changes the points of a whole class. */
 export const describeChanges = (own: Settings, earlier: readonly Settings[]): string[] =>
   own.katas.flatMap((kata) => {
     const before = scoringOf(settingsOf(earlier, kata) ?? own, kata);
