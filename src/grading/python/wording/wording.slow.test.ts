@@ -166,6 +166,7 @@ it.each([
     'number',
     "`store.count()` should return `1`, not `'1'`. The result of `Store.count` should have the type `int`.",
   ],
+  ['nullField', 'The key `b` is missing from the body.'],
   ['method', 'The class `Store` must define `drop_all`.'],
   ['unannotated', 'Your code gave the test `None`, or nothing, where it needs a value.'],
   [
