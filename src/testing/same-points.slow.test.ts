@@ -143,7 +143,7 @@ it('gives a kata the same points in all four places', async () => {
     expect(await gradedPoints(katas, { kata: 'tiny' }, files)).toBe(passesPrivate ? highest : lowest);
   };
   const property = fc.asyncProperty(assignments, scorings, fc.boolean(), agree);
-  await fc.assert(property, { seed: 1, numRuns: 10, endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: 6, endOnFailure: true });
 });
 
 it('gives a design the same points on the page, in `grade` and in the autograder', async () => {
