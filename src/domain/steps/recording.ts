@@ -129,7 +129,7 @@ export interface Recording {
 }
 
 /** Where the learner has left the stepper. */
-export type Bookmark = Pick<Call, 'text' | 'number' | 'node'>;
+export type Bookmark = Pick<Call, 'text' | 'number' | 'node' | 'at'>;
 
 /** Says why a test cannot be stepped through. */
 export interface NoRecording {

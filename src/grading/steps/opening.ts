@@ -104,9 +104,14 @@ export function openingStep(recording: RawRecording, failure: Failure | undefine
 }
 
 /** The index of the bookmarked call. An edit may have moved it, so it is the nearest call with the same text. */
-export function findBookmark(calls: readonly Call[], { text, node, number }: Bookmark): number | undefined {
+export function findBookmark(
+  calls: readonly Call[],
+  { text, node, number, at }: Bookmark,
+): number | undefined {
   const distance = (call: Call): number => Math.abs(call.number - number);
-  const alike = calls.filter((call) => call.text === text && call.node === node);
+  const alike = calls.filter(
+    (call) => call.text === text && call.node === node && (call.at === at || call.number === number),
+  );
   const [nearest] = alike.sort((one, other) => distance(one) - distance(other));
   return nearest && calls.indexOf(nearest);
 }

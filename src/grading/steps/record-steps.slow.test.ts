@@ -194,3 +194,14 @@ it('returns to a call that an edit has moved, or else opens at the new failure',
   const gone = await record({ ...request, bookmark: { text: 'b.get(3)', number: 1 } });
   expect(gone).toMatchObject({ isAtBookmark: undefined, call: { text: 'b.get(-1)' } });
 });
+
+it('says after which effect a node crashed', async () => {
+  const body = `() => { kit.simulate({ create: (env) => new Peer(env), storage: 'buffered' },
+    { seed: 1, nodes: ['a'], until: 20, faults: [{ kind: 'crash', node: 'a', at: 4, midway: { after: 1, within: 9 } }] }); }`;
+  const { calls } = await record({ ...(await requestFor(body, timeout)), failure: undefined });
+  expect(calls.map(({ crashedAfter }) => crashedAfter)).toEqual([
+    undefined,
+    undefined,
+    "env.storage.set('last', 't1')",
+  ]);
+});

@@ -10,6 +10,8 @@ import { momentAt, stepsOfCall, type Moment } from './run.ts';
 export const sizes = { row: 18, character: 7.3, padding: 6, gap: 44, tags: 40 };
 
 const maxBoxes = 16;
+/** The width, in px, beyond which a further structure goes below the others. */
+const wrapWidth = 860;
 const maxRows = 8;
 const maxRowLength = 24;
 /** In a structure with more than `maxBoxes` objects, the boxes are chosen again after this many steps. */
@@ -142,9 +144,10 @@ export function placeBoxes({ run }: Moment, scene: readonly number[]): Map<numbe
   const height = (Math.max(...contents.map(({ length }) => length)) + 1) * sizes.row + 2;
   const links = spanningLinks(refs, first, last);
 
-  // Unconnected structures go side by side, because the diagram has more width than height.
+  // Unconnected structures go side by side while they fit, because the diagram has more width than height.
   const places = new Map<number, Place>();
   let left = sizes.gap;
+  let top = sizes.tags;
   for (const ref of refs) {
     if (places.has(ref)) continue;
     const group = connectedTo(ref, links);
@@ -155,11 +158,16 @@ export function placeBoxes({ run }: Moment, scene: readonly number[]): Map<numbe
         .map(({ from, to }) => ({ from: String(from), to: String(to) })),
       { rankdir: 'LR', ranksep: sizes.gap, nodesep: sizes.tags + sizes.row },
     );
+    const groupWidth = Math.max(...group.map((id) => layout.centreOf(String(id)).x)) + width / 2;
+    if (places.size > 0 && group.length > 1 && left + groupWidth > wrapWidth) {
+      left = sizes.gap;
+      top = Math.max(...[...places.values()].map(({ y }) => y)) + height + sizes.tags;
+    }
     for (const id of group) {
       const { x, y } = layout.centreOf(String(id));
-      places.set(id, { x: left + x - width / 2, y: sizes.tags + y - height / 2, width, height });
+      places.set(id, { x: left + x - width / 2, y: top + y - height / 2, width, height });
     }
-    left = Math.max(...[...places.values()].map(({ x }) => x)) + width + sizes.gap;
+    left += groupWidth + sizes.gap;
   }
   return places;
 }

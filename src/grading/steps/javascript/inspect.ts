@@ -155,7 +155,7 @@ function withoutInternals(contents: Contents): Contents | string {
   const isSetting = (value: unknown): boolean =>
     Object(value) !== value || (Array.isArray(value) && Object.isFrozen(value));
   const shown = members.filter(([, value]) => isSetting(value) || nodeDisks.has(value as object));
-  return shown.length > 0 ? { ...contents, members: shown, size: shown.length } : '<object of the test>';
+  return shown.length > 0 ? { ...contents, members: shown } : '<object of the test>';
 }
 
 /** Hardening has turned their prototypes' `constructor` into a getter. */

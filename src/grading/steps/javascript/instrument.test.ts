@@ -133,6 +133,6 @@ it('hides the contents of the test’s doubles', async () => {
     get: env.now,
     put: env.send,
   });
-  expect(outcomes).toEqual(["[Store {…}, { id: 'n1' }, <object of the test>]"]);
+  expect(outcomes).toEqual(["[Store {…}, { id: 'n1', … }, <object of the test>]"]);
   expect(JSON.stringify(steps)).not.toContain('secret');
 });

@@ -43,6 +43,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   const { test } = request;
   const recording = result && 'recording' in result ? result.recording : undefined;
   const verdict = recording?.verdict ?? test.failures[0] ?? 'passed';
+  const passedText = recording ? 'This run passed.' : 'It passed in the last results.';
   const notes = [
     stale && `${stale} The stepper runs your current code.`,
     ...(recording ? notesOn(recording, request) : []),
@@ -55,7 +56,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
     <>
       <p class="replayed-failure" data-passed={verdict === 'passed'} tabIndex={0}>
         <span class="soft">{test.path.at(-1)}: </span>
-        {verdict === 'passed' ? 'This run passed.' : <Headline failure={verdict} />}
+        {verdict === 'passed' ? passedText : <Headline failure={verdict} />}
       </p>
       {notes.length > 0 && (
         <p class="soft">
