@@ -1064,7 +1064,7 @@ points-of-gone-nodes-are-kept:
 release-checks-the-bound-of-weight-one:
   stage: bound
   kind: core
-  test: keeps each weighted node within its bound after every release
+  test: keeps nodes of weights 3 and 1 within their bounds after every release
   belief: Bounds fall only when that of a node of weight 1 does.
   edits:
     hash-ring.ts:
@@ -1802,3 +1802,30 @@ new-weight-moves-no-keys:
         put: |-
           if (this.#loads.has(node)) return;
           this.#loads.set(node, 0);
+
+age-is-the-number-of-keys:
+  stage: bound
+  kind: edge
+  test: 'keeps the placement order after releasing the oldest keys'
+  belief: 'The number of placed keys is a counter that only grows.'
+  edits:
+    hash-ring.ts:
+      - find: |-
+          #points: readonly Point[] = [];
+        put: |-
+          #points: readonly Point[] = [];
+          readonly #ages = new Map<string, number>();
+      - find: |-
+          this.#placed.set(key, node);
+        put: |-
+          if (!this.#placed.has(key)) this.#ages.set(key, this.#placed.size);
+          this.#placed.set(key, node);
+      - find: |-
+          this.#placed.delete(key);
+        put: |-
+          this.#placed.delete(key);
+          this.#ages.delete(key);
+      - find: |-
+          [...this.#placed].reverse()
+        put: |-
+          [...this.#placed].sort(([a], [b]) => Number(this.#ages.get(a)) - Number(this.#ages.get(b))).reverse()

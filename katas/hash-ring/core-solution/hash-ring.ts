@@ -18,7 +18,8 @@ export class HashRing {
   readonly #loadFactor: number;
   readonly #placed = new Map<string, string>();
 
-  constructor({ vnodes = 128, hash = hash32, loadFactor = 1.25 }: HashRingOptions = {}) {
+  constructor(options: HashRingOptions = {}) {
+    const { vnodes, hash, loadFactor } = { vnodes: 128, hash: hash32, loadFactor: 1.25, ...options };
     this.#hash = hash;
     this.#vnodes = vnodes;
     this.#loadFactor = loadFactor;
@@ -35,7 +36,7 @@ export class HashRing {
   add(node: string, weight = 1): void {
     this.#weights.set(node, weight);
     this.#points = this.#points.filter((point) => point.node !== node);
-    for (let i = 0; i < this.#vnodes * weight; i++)
+    for (let i = 0; i < Math.floor(this.#vnodes * weight); i++)
       this.#points.push({ at: this.#hash(`${node}#${i}`), node });
     this.#points.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
     this.#rebalance();

@@ -1,6 +1,7 @@
 import './placing';
 import './placed-keys';
 import './moving-keys';
+import './key-ages';
 import './bounds';
 import './extreme-bounds';
 import './memory-leaks';

@@ -101,25 +101,23 @@ it(
   }),
 );
 
-it(
-  'uses a loadFactor of 1.25 by default',
-  story('By default, a node may hold 25% more than the mean.', (s) => {
-    const { ring } = ringWith(s, single({ a: 100, b: 200 }));
-    ring.add('a');
-    ring.add('b');
-    s.say('with 16 keys, a may hold ceil(1.25 × 8) = 10');
-    for (const key of keysOf(16, 'k')) ring.place(key);
-    const { ring: other } = ringWith(s, single({ a: 100, b: 200 }), {
-      vnodes: 1,
-      loadFactor: undefined,
-    } as object);
-    other.add('a');
-    other.add('b');
-    for (const key of keysOf(16, 'k')) other.place(key);
-    expect([...keysOf(16, 'k')].every((key) => ring.locate(key) === other.locate(key))).toBe(true);
-    expect(loads(ring)).toEqual({ a: 10, b: 6 });
-  }),
-);
+for (const [when, options, tags] of [
+  ['by default', {}, []],
+  ['if the option is undefined', { loadFactor: undefined }, ['edge', 'javascript']],
+] as const) {
+  it(
+    `uses a loadFactor of 1.25 ${when}`,
+    { tags: [...tags] },
+    story('By default, a node may hold 25% more than the mean.', (s) => {
+      const { ring } = ringWith(s, single({ a: 100, b: 200 }), { vnodes: 1, ...options } as object);
+      ring.add('a');
+      ring.add('b');
+      s.say('with 16 keys, a may hold ceil(1.25 × 8) = 10');
+      for (const key of keysOf(16, 'k')) ring.place(key);
+      expect(loads(ring)).toEqual({ a: 10, b: 6 });
+    }),
+  );
+}
 
 it(
   'bounds a node by its new weight even if its number of virtual nodes is unchanged',
@@ -133,29 +131,34 @@ it(
   }),
 );
 
-it(
-  'keeps each weighted node within its bound after every release',
+/** A test body: with these weights, a stays at its bound while the keys of b are released. */
+const staysWithinBounds = (a: number, b: number) =>
   story('The bounds of different weights drop at different times, so check each node.', (s) => {
-    for (const [a, b] of [
-      [3, 1],
-      [1, 3],
-      [3, 2],
-      [0.25, 0.125],
-    ] as const) {
-      const { ring } = ringWith(s, single({ a: 100, b: 200 }), { vnodes: 1, loadFactor: 1 });
-      ring.add('a', a);
-      ring.add('b', b);
-      const keys = keysOf(8, 'k');
-      for (const key of keys) ring.place(key);
-      for (let left = 7; left >= 3; left--) {
-        ring.release(keys.find((key) => ring.locate(key) === 'b') as string);
-        const bound = Math.ceil((left * a) / (a + b));
-        s.say(`a may hold ceil(${left} × ${a} ÷ ${a + b}) = ${bound}`);
-        expect(loads(ring)).toEqual({ a: bound, b: left - bound });
-      }
+    const { ring } = ringWith(s, single({ a: 100, b: 200 }), { vnodes: 1, loadFactor: 1 });
+    ring.add('a', a);
+    ring.add('b', b);
+    const keys = keysOf(8, 'k');
+    for (const key of keys) ring.place(key);
+    for (let left = 7; left >= 3; left--) {
+      ring.release(keys.find((key) => ring.locate(key) === 'b') as string);
+      const bound = Math.ceil((left * a) / (a + b));
+      s.say(`a may hold ceil(${left} × ${a} ÷ ${a + b}) = ${bound}`);
+      expect(loads(ring)).toEqual({ a: bound, b: left - bound });
     }
-  }),
-);
+  });
+
+for (const [a, b] of [
+  [3, 1],
+  [1, 3],
+  [3, 2],
+  [0.25, 0.125],
+] as const) {
+  it(
+    `keeps nodes of weights ${a} and ${b} within their bounds after every release`,
+    { tags: Number.isInteger(a) ? [] : ['edge'] },
+    staysWithinBounds(a, b),
+  );
+}
 
 it(
   'tries colliding nodes in name order, for new keys and for moved keys',

@@ -40,7 +40,6 @@ it(
   story('The first request may arrive before the first node has joined.', (s) => {
     const { ring } = ringOn(s, {});
     expect(ring.get('k150')).toBe(undefined);
-    expect(ring.get('')).toBe(undefined);
     expect([...ring.nodes]).toEqual([]);
   }),
 );

@@ -7,7 +7,7 @@ type Ask = (ring: HashRing, key: string) => unknown;
 const keys = keysOf(5_000);
 
 const ringOf = (nodes: number, vnodes: number, hash?: (text: string) => number): HashRing => {
-  const ring = new HashRing({ vnodes, hash });
+  const ring = new HashRing(hash ? { vnodes, hash } : { vnodes });
   for (let i = 0; i < nodes; i++) ring.add(`node-${i}`);
   return ring;
 };

@@ -90,12 +90,16 @@ it(
   }),
 );
 
-it(
-  'creates 128 virtual nodes by default',
-  story(
-    'Clients with the same names and hash still disagree if their numbers of virtual nodes differ.',
-    (s) => {
-      for (const options of [{}, { vnodes: undefined }]) {
+for (const [when, options, tags] of [
+  ['by default', {}, []],
+  ['if vnodes is undefined', { vnodes: undefined }, ['edge', 'javascript']],
+] as const) {
+  it(
+    `creates 128 virtual nodes ${when}`,
+    { tags: [...tags] },
+    story(
+      'Clients with the same names and hash still disagree if their numbers of virtual nodes differ.',
+      (s) => {
         const [hash, calls] = s.spy('hash', hashBy({}));
         const ring = s.create('ring', HashRing, { hash, ...options } as object);
         ring.add('a');
@@ -105,10 +109,10 @@ it(
         expect(texts.size).toBe(128);
         expect(texts.has('a#0')).toBe(true);
         expect(texts.has('a#127')).toBe(true);
-      }
-    },
-  ),
-);
+      },
+    ),
+  );
+}
 
 it(
   'matches a reference model with 1 to 4 virtual nodes per node and collisions',
