@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadKatas } from '../../src/loaders/katas/katas.ts';
+import { kataFolder, loadKata, loadKatas } from '../../src/loaders/katas/katas.ts';
 import { hasPython, pythonText, textNames } from '../../src/loaders/katas/python-kata.ts';
 
 /** Words that are true only of the TypeScript version. In Python, `growth` fails a step at 6 times slower. */
@@ -16,4 +16,9 @@ test('no text of a kata in Python speaks of JavaScript', async () => {
       );
     }
   expect(found).toEqual([]);
+});
+
+test('a hint quotes a test’s title as Python shows it', async () => {
+  const hints = await pythonText(await loadKata(kataFolder('url-shortener')), 'hints.mdx');
+  expect(hints).toContain('when="RangeError" shownAs="ValueError"');
 });

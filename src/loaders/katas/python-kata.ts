@@ -54,6 +54,16 @@ const verbatim = '\u0000';
  * `texts.yaml` and the rest translated. Throws a `CourseError` if an edit no longer matches.
  */
 export async function pythonText(source: KataSource, name: TextName): Promise<string | undefined> {
+  const notation = createNotation(await readStarter(source, 'python'), source.kata.python);
+  const text = await readText(source, name, notation);
+  // A hint's `when` must keep the suite's spelling, but its label quotes the titles that the learner sees.
+  return text?.replace(/<Hint\s[^>]*?\bwhen="([^"]*)"/g, (start, when: string) => {
+    const shown = notation.prose(when);
+    return shown === when ? start : `${start} shownAs="${shown.replaceAll('"', '&quot;')}"`;
+  });
+}
+
+async function readText(source: KataSource, name: TextName, notation: Notation): Promise<string | undefined> {
   const dir = folderOf(source);
   const own = await readAdaptedFile(join(dir, name));
   const original = await readSourceFile(join(source.dir, name));
@@ -69,7 +79,6 @@ export async function pythonText(source: KataSource, name: TextName): Promise<st
   if ('problem' in edited)
     problems.push(`\`texts.yaml\`, \`${name}\`: ${edited.problem.replace('current solution', 'text')}.`);
   if ('problem' in edited || problems.length > 0) throw folderError(dir, problems, 'Update the edits.');
-  const notation = createNotation(await readStarter(source, 'python'), source.kata.python);
   const parts = edited.text.split(verbatim);
   const text = parts.map((part, index) => (index % 2 ? part : translateMdx(part, notation))).join('');
   // The Python page is one folder below the kata's own.

@@ -14,12 +14,14 @@ brief.mdx:
     put: '`{"error": "not-found", "message": "…"}`'
   - find: '. `Response.redirect` and `new URL` normalise it, for example by adding a slash.'
     put: ', so do not rebuild it from its parts.'
+  - find: ' such as `constructor`'
+    put: ''
   - find: '`null` means absent'
     put: JSON’s `null` means absent
   - find: throws a `RangeError` for any other number
     put: raises a `ValueError` for any other number, including a float such as 0.5
   - find: '`constructor`, `null` and `1e3`'
-    put: '`constructor`, `null` and `1e3`'
+    put: '`null` and `1e3`'
   - find: '`url` matches `/^https?:\/\/[!-~]+$/i`, and `new URL` can parse it.'
     put: all of `url` matches `https?://[!-~]+`, in any case, and `parse_url` accepts its host and port.
   - find: A rejected request changes nothing.
