@@ -25,8 +25,15 @@ export function coreState({ state, tests, failures }: StageReport): StageReport[
 export const passesCore = ({ stages }: Pick<Report, 'stages'>): boolean =>
   stages.length > 0 && stages.every((stage) => coreState(stage) === 'passed');
 
-/** The stages of a report that passed all their tests, and those that passed their core tests. */
-export const passesOf = ({ stages }: Report): { passed: string[]; corePassed: string[] } => ({
-  passed: stages.filter(({ state }) => state === 'passed').map(({ id }) => id),
-  corePassed: stages.filter((stage) => coreState(stage) === 'passed').map(({ id }) => id),
-});
+/**
+ * The stages of a report that passed all their tests, and those that passed their core tests. Stages after a failed one
+ * run only for partial credit, and are left out: otherwise several wrong submissions could together solve a kata.
+ */
+export function passesOf({ stages }: Report): { passed: string[]; corePassed: string[] } {
+  const failed = stages.findIndex((stage) => coreState(stage) === 'failed');
+  const reached = failed < 0 ? stages : stages.slice(0, failed);
+  return {
+    passed: reached.filter(({ state }) => state === 'passed').map(({ id }) => id),
+    corePassed: reached.filter((stage) => coreState(stage) === 'passed').map(({ id }) => id),
+  };
+}

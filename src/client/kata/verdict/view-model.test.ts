@@ -64,9 +64,9 @@ const edge = (outcome: TestReport['outcome'], failures: Failure[] = []): TestRep
 });
 const coreOnly = stage('evict', 'failed', [test('passed'), edge('failed', [wrong(7)]), edge('passed')]);
 
-it('tells core passes from full passes', () => {
+it('tells core passes from full passes, and counts none after a failed stage', () => {
   const stages = [stage('store', 'passed'), coreOnly, stage('expire', 'failed', [test('failed')])];
-  expect(passesOf(report('failed', ...stages))).toEqual({
+  expect(passesOf(report('failed', ...stages, stage('load', 'passed')))).toEqual({
     passed: ['store'],
     corePassed: ['store', 'evict'],
   });

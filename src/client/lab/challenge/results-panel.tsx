@@ -101,8 +101,11 @@ function NewStages({ page, submission, outcome, onBrief }: ResultsPanelProps) {
   );
 }
 
-function describeRegression({ submission, outcome }: ResultsPanelProps): string {
-  const failed = submission?.verdict?.scenarios.filter(({ state }) => state === 'failed') ?? [];
+function describeRegression({ page, submission, outcome }: ResultsPanelProps): string {
+  // With partial credit, the later stages have run too.
+  const stage = page.challenge.handlers?.stages[outcome.passed];
+  const inStage = submission?.verdict?.scenarios.filter(({ id }) => stage?.scenarios.includes(id)) ?? [];
+  const failed = inStage.filter(({ state }) => state === 'failed');
   const titles = new Intl.ListFormat('en-GB').format(failed.map(({ title }) => `“${title}”`));
   return `${titles || 'The budget check'} passed in stage ${String(outcome.passed + 1)}, but not with this design.`;
 }
