@@ -13,6 +13,7 @@ const response = {
 
 it('pretty-prints JSON, unless that would change its content', () => {
   expect(formatBody('{"a":[1]}', json)).toBe('{\n  "a": [\n    1\n  ]\n}');
+  expect(formatBody('{"a": "b, c", "d": 1}', json)).toBe('{\n  "a": "b, c",\n  "d": 1\n}');
   for (const kept of ['{"a":9007199254740993}', '{"a":1,"a":2}', '{ "a": 1 }', '{broken']) {
     expect(formatBody(kept, json)).toBe(kept);
   }

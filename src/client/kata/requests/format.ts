@@ -67,8 +67,10 @@ export function formatBody(body: string, headers: HttpHeaders): string {
 function prettyJson(body: string): string {
   try {
     const json: unknown = JSON.parse(body);
+    // Python's `json.dumps` puts a space after each separator.
+    const compact = body.trim().replace(/("(?:\\.|[^"\\])*")|([,:]) /g, '$1$2');
     // Reformatting any other JSON could change it: long numbers lose digits, and duplicate keys are dropped.
-    return JSON.stringify(json) === body.trim() ? JSON.stringify(json, null, 2) : body;
+    return JSON.stringify(json) === compact ? JSON.stringify(json, null, 2) : body;
   } catch {
     return body;
   }

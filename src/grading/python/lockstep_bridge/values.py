@@ -221,7 +221,8 @@ class _Promise:
         try:
             rethrow(error)
         except Exception as exception:
-            self._future.set_exception(exception)
+            # The bridge's frames would clutter a traceback that the learner logs.
+            self._future.set_exception(exception.with_traceback(None))
 
 
 _DECODERS: dict[str, abc.Callable[[Any], object]] = {
