@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { katasDir, loadKata, loadKatas } from '../../src/loaders/katas/katas.ts';
+import { readPart } from '../../src/loaders/katas/languages.ts';
 import { fillEditor, openKata } from '../support/kata-page.ts';
 
 const { solution } = await loadKata(`${katasDir}/lru-cache`);
@@ -87,3 +88,20 @@ for (const { kata } of (await loadKatas()).filter(({ live }) => live)) {
     expect(errors).toEqual([]);
   });
 }
+
+test('a figure keeps the order of keys that are typed while Python is running @slow', async ({ page }) => {
+  const ours = await readPart(await loadKata(`${katasDir}/ot-editor`), 'python', 'solution');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openKata(page, 'ot-editor/python');
+  for (const [path, text] of Object.entries(ours)) {
+    await page.getByRole('tab', { name: path, exact: true }).click();
+    await fillEditor(page, text);
+  }
+  await page.getByRole('tab', { name: 'Figure' }).click();
+  const ann = page.getByRole('group', { name: 'Ann', exact: true });
+  await expect(ann.getByRole('textbox')).toHaveValue('The black cat sat.', { timeout: 60_000 });
+  await ann.getByRole('textbox').press('Home');
+  await page.keyboard.type('Hello ', { delay: 50 });
+  await expect(ann).toContainText('6 edits', { timeout: 60_000 });
+  await expect(ann.getByRole('textbox')).toHaveValue('Hello The black cat sat.');
+});

@@ -28,7 +28,7 @@ export function Figure({ source, ...start }: Start & { source: Source<Input, Tra
   const model = useMemo(() => createModel(start), []);
   const { input, situation } = model;
   const scene = useScene(source, input.value);
-  const play = usePlayback(scene.trace, model);
+  const play = usePlayback(scene.trace, model, scene.busy);
   useAutoplay(!scene.busy && scene.trace?.broken === undefined && !scene.trace?.flaw, {
     ...play,
     play: () => {

@@ -23,7 +23,12 @@ export interface Playback {
   step(): boolean;
 }
 
-export function usePlayback(trace: Trace | undefined, { time, goTo }: FigureModel): Playback {
+/** Time stands still while the trace `isStale`. Otherwise an edit would apply to a text that its user has not seen. */
+export function usePlayback(
+  trace: Trace | undefined,
+  { time, goTo }: FigureModel,
+  isStale: boolean,
+): Playback {
   const end = trace?.moments.at(-1)?.at ?? 0;
   const step = () => {
     const next = trace?.moments.find(({ at }) => at > time.peek());
@@ -31,11 +36,12 @@ export function usePlayback(trace: Trace | undefined, { time, goTo }: FigureMode
     return next !== undefined;
   };
   const frames = useFrames((ms) => {
+    if (isStale) return true;
     const to = time.peek() + ms / SLOWDOWN;
     goTo(Math.max(time.peek(), Math.min(end, to)));
     return to < end;
   });
-  const steps = usePlayer(step, STEP_PAUSE_MS);
+  const steps = usePlayer(() => isStale || step(), STEP_PAUSE_MS);
   return {
     isPlaying: frames.playing.value || steps.playing.value,
     play: () => (wantsLessMotion() ? steps : frames).play(),

@@ -27,6 +27,7 @@ export function useScene<Input, Trace>(
   const key = JSON.stringify(input);
   const syncResult = useMemo(() => ('now' in source ? source.now(input) : undefined), [source, key]);
   const [scene, setScene] = useState<Scene<Trace>>({ trace: first, failure: undefined, busy: false });
+  const [askedKey, setAskedKey] = useState(key);
   const queue = useMemo(
     () =>
       'ask' in source
@@ -40,11 +41,13 @@ export function useScene<Input, Trace>(
   useEffect(() => {
     if (!queue) return;
     setScene((before) => ({ ...before, busy: true }));
+    setAskedKey(key);
     queue.ask(input);
   }, [queue, key]);
-  return syncResult
-    ? applyResult({ trace: undefined, failure: undefined, busy: false }, syncResult, false)
-    : scene;
+  if (syncResult)
+    return applyResult({ trace: undefined, failure: undefined, busy: false }, syncResult, false);
+  // The effect runs after the render, in which the old trace must not pass for that of the new input.
+  return askedKey === key ? scene : { ...scene, busy: true };
 }
 
 const applyResult = <Trace>(
