@@ -214,12 +214,10 @@ compares-keys-with-equals:
   belief: Two keys are the same if === says so.
   edits:
     lru-cache.ts:
-      - find: |-
-          this.#sweep();
-          return this.#entries.get(key);
+      - find: return this.#entries.get(key);
         put: |-
-          this.#sweep();
-          return [...this.#entries.values()].find((entry) => entry.key === key);
+          const entry = this.#entries.get(key);
+          return entry?.key === key ? entry : undefined;
 
 copies-values:
   stage: store
@@ -2222,3 +2220,29 @@ keys-stops-at-a-falsy-key:
     lru-cache.ts:
       - find: '.entry; entry; entry'
         put: '.entry; entry?.key; entry'
+
+error-value-is-a-failure:
+  stage: load
+  kind: edge
+  test: 'loads an Error object like any other value'
+  belief: 'A loader that returns an Error object has failed.'
+  edits:
+    lru-cache.ts:
+      - find: |-
+          const value = await loader(key);
+        put: |-
+          const value = await loader(key);
+          if (value instanceof Error) throw value;
+
+empty-list-is-not-stored:
+  stage: load
+  kind: edge
+  test: 'loads an empty result like any other value'
+  belief: 'A query without rows has found nothing to cache.'
+  edits:
+    lru-cache.ts:
+      - find: |-
+          const value = await loader(key);
+        put: |-
+          const value = await loader(key);
+          if (Array.isArray(value) && value.length === 0) return value;

@@ -38,8 +38,8 @@ export class LruCache<K, V> {
   }
 
   delete(key: K): boolean {
-    this.#loads.delete(key);
-    return this.#entries.delete(key);
+    const wasLoading = this.#loads.delete(key);
+    return this.#entries.delete(key) || wasLoading;
   }
 
   clear(): void {

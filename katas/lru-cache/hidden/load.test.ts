@@ -1,6 +1,7 @@
 import './hits-and-misses';
 import './storing-loads';
 import './failing-loads';
+import './unusual-results';
 import './invalidated-loads';
 import './expiring-loads';
 import './refresh-ahead';

@@ -6,16 +6,16 @@ import { LruCache } from './lru-cache';
 type Way = 'evicted' | 'deleted' | 'cleared' | 'overwritten';
 type Left = Awaited<ReturnType<typeof retention<`${'keys' | 'values'} ${Way}` | Lookup | Outside>>>;
 
-/** The caches that were alive during garbage collection. */
-const caches: LruCache<object, object>[] = [];
+/** The caches that were alive during garbage collection. Their keys are numbers: how objects compare is an edge rule. */
+const caches: LruCache<unknown, object>[] = [];
 
 const throwAway = (track: Track<keyof Left>) => {
-  const create = () => new LruCache<object, object>({ capacity: 10 });
+  const create = () => new LruCache<unknown, object>({ capacity: 10 });
   const evicting = create();
   const deleting = create();
   const clearing = create();
   const overwriting = create();
-  const ten = Array.from({ length: 10 }, (_, i) => ({ i }));
+  const numbered = create();
   for (let i = 0; i < 200; i++) {
     evicting.set(track('keys evicted', { i }), track('values evicted', { i }));
     const key = track('keys deleted', { i });
@@ -23,9 +23,10 @@ const throwAway = (track: Track<keyof Left>) => {
     deleting.delete(key);
     clearing.set(track('keys cleared', { i }), track('values cleared', { i }));
     if (i % 7 === 6) clearing.clear();
-    overwriting.set(ten[i % 10] as object, track('values overwritten', { i }));
+    overwriting.set(i % 10, track('values overwritten', { i }));
+    numbered.set(i, { i });
   }
-  caches.push(evicting, overwriting);
+  caches.push(numbered, overwriting);
   return [evicting, deleting, clearing, overwriting, lookUpKeys(track), leaveTraces(track)];
 };
 
@@ -57,7 +58,7 @@ it(
       const { 'values overwritten': old } = await left();
       expect({ 'old values': old }).toEqual({ 'old values': 'collected' });
       s.say('look at the values that are in the cache');
-      const values = caches.flatMap((cache) => cache.keys().map((key) => cache.peek(key)));
+      const values = caches.flatMap((cache) => [...cache.keys()].map((key) => cache.peek(key)));
       expect(values.filter((value) => value === undefined)).toEqual([]);
       expect(values).toHaveLength(10 * caches.length);
     },
