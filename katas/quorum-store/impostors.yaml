@@ -199,9 +199,9 @@ compares-as-json:
   test: sends no repair to replicas that received the same writes in another order
   belief: Equal states have equal JSON.
   edits:
-    versions.ts:
-      - find: '[Object.entries(seen).sort(), siblings.map(dotOf).sort()]'
-        put: '[seen, siblings]'
+    coordinator.ts:
+      - find: versionOf(theirs) !== versionOf(copy)
+        put: JSON.stringify(theirs) !== JSON.stringify(copy)
 
 hints-count:
   stage: handoff

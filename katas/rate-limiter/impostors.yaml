@@ -281,14 +281,9 @@ keys-are-fields:
   edits:
     limiter.ts:
       - find: 'const entry = buckets.use(key, time);'
-        put: 'const entry = (entries[key as string] ??= buckets.use(key, time)) as { value?: Bucket };'
-      - find: |-
-          return {
-            take(key, cost = 1) {
         put: |-
-          const entries: Record<string, { value?: Bucket }> = {};
-          return {
-            take(key, cost = 1) {
+          const isInherited = typeof key === 'string' && key in {};
+          const entry: { value?: Bucket } = isInherited ? {} : buckets.use(key, time);
 
 keys-are-texts:
   stage: refill
