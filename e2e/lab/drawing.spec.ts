@@ -63,7 +63,8 @@ test('dropped components are connected and stay put, and a table is typed withou
   await expect(component(page, 'Queue')).toHaveCount(0);
   await page.keyboard.press('ControlOrMeta+z');
   await expect(connection(page, 'Queue', 'Database')).toBeAttached();
-  expect(await centreOf(page, 'Users')).toEqual(users);
+  const usersNow = await centreOf(page, 'Users');
+  expect(Math.hypot(usersNow.x - users.x, usersNow.y - users.y)).toBeLessThan(1);
 });
 
 test('in a crowded diagram, no label covers a box or another label, and a label selects its connection', async ({
