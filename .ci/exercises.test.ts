@@ -50,6 +50,11 @@ it('ignores a removed exercise, and the files that tools leave behind', async ()
   expect(unchecked()).toEqual([]);
 });
 
+it('needs a check after a change to a kata’s brief, but not to a challenge’s', async () => {
+  await writeFiles(root, { 'katas/sequel/brief.mdx': 'New', 'content/challenges/queue/brief.mdx': 'New' });
+  expect(unchecked()).toEqual(['katas/sequel']);
+});
+
 it('does not count an edit during the check as checked', () => {
   checkChallenge(() => {
     writeFileSync(join(root, reference), 'sum - quantity');

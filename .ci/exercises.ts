@@ -46,11 +46,14 @@ function inputFolders(root: string, { folder }: Exercise): string[] {
   return follows ? [folder, `katas/${follows.kata}`] : [folder];
 }
 
+/** `challenge check` does not examine a brief. `course check` does, in every run. */
+const challengeBrief = /^content\/challenges\/[^/]+\/brief\.mdx$/;
+
 export function hashExercise(root: string, exercise: Exercise): string {
   const patterns = inputFolders(root, exercise).map((folder) => `${folder}/**`);
   const paths = globSync(patterns, { cwd: root }).map(toPosixPath);
   const files = paths.filter((path) => statSync(join(root, path)).isFile());
-  const sources = files.filter((path) => !isJunkFile(path));
+  const sources = files.filter((path) => !isJunkFile(path) && !challengeBrief.test(path));
   return hashFiles(root, sources);
 }
 
