@@ -10,6 +10,7 @@ import { parseMdx } from '../../loaders/lessons/mdx-tree.ts';
 import type { CheckRecorder } from '../check-results.ts';
 import { planRuns, type Depth } from './plan.ts';
 import { checkImpostor } from './rules/check-impostor.ts';
+import { reportLaterStages } from './report-later-stages.ts';
 import { checkRecorded } from './rules/check-recorded.ts';
 import { checkSamples, checkSolution, checkStarter } from './rules/check-reports.ts';
 import type { Grader, Trial } from './trials.ts';
@@ -79,6 +80,8 @@ export async function checkPython(
       checkImpostor(impostor, (of('solution')[0] as Trial).report, of(`impostors/${impostor.name}`)),
       impostor.belief,
     );
+  const impostorTrials = impostors.flatMap(({ name }) => of(`impostors/${name}`));
+  reportLaterStages(impostorTrials, { record, remind });
   if (depth !== 'full' || checkSolution(of('solution')).length > 0) return;
   // Tracing is slow, so each simulation and each property gets one seed.
   const request = {

@@ -13,6 +13,7 @@ import {
   checkDetectionRate,
   checkHeadline,
 } from './rules/check-impostor.ts';
+import { reportLaterStages } from './report-later-stages.ts';
 import { checkCoreSolution } from './rules/check-core.ts';
 import { checkHints } from './rules/check-hints.ts';
 import {
@@ -76,6 +77,7 @@ export async function checkTrials(
       impostor.belief,
     );
   }
+  reportLaterStages([...impostors.values()].flat(), { record, remind });
 
   const subjects = [starter, solution, ...impostors.values()];
   record('verdicts are the same in every run and test order', subjects.flatMap(checkDeterminism));

@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { failure, report, stage, trial } from '../trial-fixture.ts';
-import { checkImpostor, checkExplanations, checkDetectionRate, checkHeadline } from './check-impostor.ts';
+import {
+  checkImpostor,
+  checkLaterStages,
+  checkExplanations,
+  checkDetectionRate,
+  checkHeadline,
+} from './check-impostor.ts';
 
 const claim = { stage: 'bound', test: 'full › refuses an item' };
 const solution = report([
@@ -116,8 +122,10 @@ it('rejects a core test of a later stage that catches an edge impostor', () => {
   const caught = trial([stage('order', { 'rejects NaN': { outcome: 'failed', edge: true } })]);
   const later = (outcome: 'passed' | 'failed') =>
     trial([stage('bound', { 'is full': outcome })], { coreOnly: true });
-  expect(checkImpostor(lax, reference, [caught, later('passed')])).toEqual([]);
-  expect(checkImpostor(lax, reference, [caught, later('failed')])).toEqual([
-    'breaks only an edge rule, but fails the core of stage `bound`, in `is full`: move the edge rule out of the core tests',
+  expect(checkImpostor(lax, reference, [caught, later('failed')])).toEqual([]);
+  expect([caught, later('passed'), later('failed')].map(checkLaterStages)).toEqual([
+    [],
+    [],
+    [expect.stringContaining('fails the core of stage `bound`, in `is full`')],
   ]);
 });

@@ -13,7 +13,7 @@ export const catchesImpostor = ({ outcome }: TestReport): boolean =>
 
 /**
  * An impostor must pass every stage before the one that it names, and fail exactly there in the test that it
- * names. One that an edge test catches must pass the core tests of every stage.
+ * names. One that an edge test catches must pass that stage's core tests.
  */
 export function checkImpostor(claim: Claim, solution: Report, trials: readonly Trial[]): string[] {
   const unknown = checkTestExists(claim, testsIn(solution));
@@ -24,11 +24,11 @@ export function checkImpostor(claim: Claim, solution: Report, trials: readonly T
       `\`${claim.test}\` is ${named.edge ? 'an edge' : 'a core'} test: write \`kind: ${kindOf(named)}\`, or name another test`,
     ];
   if (trials.length === 0) return ['the impostor was not run'];
-  return [...new Set(trials.flatMap((trial) => checkTrial(claim, trial)))];
+  const untilCaught = trials.filter(({ run }) => !run.coreOnly);
+  return [...new Set(untilCaught.flatMap((trial) => checkTrial(claim, trial)))];
 }
 
 function checkTrial(claim: Claim, { run, report }: Trial): string[] {
-  if (run.coreOnly) return checkLaterStages(report);
   return [
     ...checkEarlierStages(claim, report),
     ...checkPassesCore(claim, report),
@@ -55,11 +55,13 @@ function checkEarlierStages({ stage }: Claim, report: Report): string[] {
   );
 }
 
-function checkLaterStages(report: Report): string[] {
+/** An impostor that an edge test catches must also pass the core tests of the later stages. */
+export function checkLaterStages({ run, report }: Trial): string[] {
+  if (!run.coreOnly) return [];
   const failed = report.stages.filter(({ state }) => state !== 'passed');
   return failed.map(
     (later) =>
-      `breaks only an edge rule, but fails the core of stage \`${later.id}\`, in ${whatFailed(later)}: move the edge rule out of the core tests`,
+      `\`${run.subject}\` breaks only an edge rule, but fails the core of stage \`${later.id}\`, in ${whatFailed(later)}: move the edge rule out of the core tests`,
   );
 }
 
