@@ -45,7 +45,7 @@ const sampleImpostors = (impostors: LoadedImpostor[], stages: readonly string[])
 
 /**
  * Between them, these use every part of the kit and the web's APIs. The WebContainer's stand-in and plain Vitest both run
- * on Node, so the other katas are compared only in Node and the Worker, and only by `npm run test:all`.
+ * on Node, so the other katas are compared only in Node and the Worker.
  */
 const comparedEverywhere = ['lru-cache', 'raft-election', 'event-log', 'url-shortener'];
 
@@ -55,8 +55,7 @@ for (const kata of await loadKatas()) {
   const isEverywhere = compareAll || comparedEverywhere.includes(slug);
   const targets = targetsOf(kata, compareAll || isFast);
   const compared = isEverywhere ? 'every runtime and plain Vitest' : 'Node and the Worker';
-  const tag = comparedEverywhere.includes(slug) ? '' : ' @slow';
-  test(`${compared} agree on ${slug}, test by test${tag}`, async ({ page }) => {
+  test(`${compared} agree on ${slug}, test by test`, async ({ page }) => {
     test.setTimeout(600_000);
     const plain = isEverywhere ? await runPlainVitest(kata, targets) : undefined;
     const host = isEverywhere ? await startWebContainerHost() : undefined;

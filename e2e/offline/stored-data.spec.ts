@@ -8,7 +8,6 @@ import {
   eraseEverything,
   expectedStateOf,
   importFile,
-  releases,
   restoreStorage,
   storedFile,
   storedProfiles,
@@ -83,17 +82,8 @@ function summary(sentence: string): RegExp {
 
 for (const release of storedProfiles) {
   const expected = expectedStateOf(release);
-  // The first and the latest release have both formats between them. For the others, `.ci/run` only opens the data.
-  const isFirstOrLatest = release === releases[0] || release === releases.at(-1);
-  const tag = isFirstOrLatest ? '' : ' @slow';
 
-  if (!isFirstOrLatest)
-    test(`data stored by ${release} opens whole`, async ({ page }) => {
-      await restoreStorage(page, release);
-      await expectWork(page, expected);
-    });
-
-  test(`data stored by ${release} survives the service worker’s start and a browser restart${tag}`, async ({
+  test(`data stored by ${release} survives the service worker’s start and a browser restart`, async ({
     restart,
   }) => {
     let page = await restart();
@@ -110,7 +100,7 @@ for (const release of storedProfiles) {
     await expect(page.getByLabel('Your name or student number')).toHaveValue(expected.handInName ?? '');
   });
 
-  test(`an imported backup from ${release} survives the service worker’s start and a browser restart${tag}`, async ({
+  test(`an imported backup from ${release} survives the service worker’s start and a browser restart`, async ({
     restart,
   }) => {
     const page = await restart();
