@@ -32,3 +32,9 @@ it('ignores an early call that happens to have returned a count', () => {
   const failure = { kind: 'assertion', message: '', received: '1' } as const;
   expect(openingStep({ calls: counting, steps, callCount: 4 }, failure)).toBe(3);
 });
+
+it('ignores a response that work in the background creates after the call has responded', () => {
+  const late = { ...(steps[3] as Step), call: 1 };
+  const failure = { kind: 'assertion', message: '', received: '302' } as const;
+  expect(openingStep({ calls, steps: [...steps, late], callCount: 4 }, failure)).toBe(1);
+});

@@ -46,14 +46,20 @@ const wordsOf = (text: string): string =>
 const commonValue = /^(?:-?\d+|true|false|null|undefined|none)$/i;
 const recentCalls = 3;
 
-/** The `status` field of the response that each call returned last. */
+/** The `status` field of the response that each call's function returned or, if that was a promise, of its last one. */
 function statusesOf(steps: readonly Step[]): Map<number, unknown> {
   const objects: Step['objects'] = {};
   const statuses = new Map<number, unknown>();
+  const firstFrames = new Map<number, number | undefined>();
+  const answered = new Set<number>();
   for (const step of steps) {
+    const frame = step.stack.at(-1)?.id;
+    if (!firstFrames.has(step.call)) firstFrames.set(step.call, frame);
     Object.assign(objects, step.objects);
     const result = typeof step.result === 'object' ? objects[step.result.ref] : undefined;
-    if (result?.name === 'Response') statuses.set(step.call, new Map(result.entries).get('status'));
+    if (result?.name !== 'Response' || answered.has(step.call)) continue;
+    statuses.set(step.call, new Map(result.entries).get('status'));
+    if (frame === firstFrames.get(step.call)) answered.add(step.call);
   }
   return statuses;
 }

@@ -9,6 +9,7 @@ import { tracerPackage } from '../../../grading/steps/job.ts';
 import type { TracedCall } from '../../../grading/steps/language.ts';
 import { StepLog } from '../../../grading/steps/step-log.ts';
 import { changesAt, describeCause } from './changes.ts';
+import { isUnambiguous } from './heap.ts';
 import { checkStatements, ProgramWriter } from './programs-fixture.ts';
 import { indexRecording, momentAt, type Moment, type Run } from './run.ts';
 import { outerVariables, variablesIn } from './scopes.ts';
@@ -174,4 +175,21 @@ it('notices that a pending promise is replaced, but takes its value for no chang
     [Promise.resolve(0)],
   );
   expect(statementsOf(moments)).toEqual(['Changed by line 2: p Promise {…} another Promise {…}']);
+});
+
+it('does not name a returned object like a variable', async () => {
+  const moments = await record(
+    'export function main(result) {\nreturn (result.list.push(1), result.list); }',
+    [{ list: [] }],
+  );
+  expect(moments.at(-1)?.paths.values().toArray()).toEqual(['result', '(result)']);
+});
+
+it('tells a caller’s variable from its namesake', async () => {
+  const source =
+    'function inner(list, box) {\nbox.list.push(1);\nreturn; }\nexport function main(list) {\ninner([], { list });\nreturn; }';
+  const moments = await record(source, [[]]);
+  expect(statementsOf(moments)).toContain('Changed by line 2: the caller main’s list [] [1]');
+  const { step } = moments.find(({ frame }) => frame.name === 'inner') as Moment;
+  expect(['list', 'box.list'].map((path) => isUnambiguous(path, step))).toEqual([false, true]);
 });

@@ -67,14 +67,26 @@ export function reachableObjects(step: Step, heap: Heap): Map<number, string> {
     const ref = refOf(value);
     if (ref !== undefined && !paths.has(ref)) paths.set(ref, path);
   };
+  const innerNames = new Set<Value>();
   for (const frame of step.stack.toReversed()) {
-    for (const [name, value] of frame.variables) reach(value, keyText(name));
+    for (const [name, value] of frame.variables) {
+      const owner = innerNames.has(name) ? `the caller ${frame.name}’s ` : '';
+      reach(value, owner + keyText(name));
+    }
+    for (const [name] of frame.variables) innerNames.add(name);
   }
-  reach(step.result, 'result');
+  reach(step.result, '(result)');
   for (const [name, value] of step.environment ?? []) reach(value, keyText(name));
   for (const [ref, path] of paths) {
     const state = heap(ref);
     state?.entries.forEach(([key, value]) => reach(value, pathTo(path, state, key)));
   }
   return paths;
+}
+
+/** Whether a path starts at a variable whose name means the same in every function on the stack that has it. */
+export function isUnambiguous(path: string, { stack }: Step): boolean {
+  const [root] = path.split(/[.[]/, 1);
+  const namesakes = stack.flatMap(({ variables }) => variables).filter(([name]) => name === root);
+  return new Set(namesakes.map(([, value]) => identityOf(value))).size === 1;
 }

@@ -2,7 +2,7 @@ import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Entry, Frame, ObjectState } from '../../../domain/steps/recording.ts';
 import type { Changes } from '../model/changes.ts';
-import { isReceiver, keyText, pathTo, refOf } from '../model/heap.ts';
+import { isReceiver, isUnambiguous, keyText, pathTo, refOf } from '../model/heap.ts';
 import { preview } from '../model/preview.ts';
 import type { Moment } from '../model/run.ts';
 import { moduleVariables, outerVariables, variablesIn } from '../model/scopes.ts';
@@ -156,7 +156,7 @@ function Row({ tree, entry, path, opensIfSmall = false }: RowProps & { entry: En
     <>
       {key !== '' && <span class="soft">{preview(moment, key).text}: </span>}
       <span data-changed={isChanged}>{isExpanded ? preview(moment, value, 0).text : text}</span>
-      {alias !== undefined && alias !== path && alias !== 'result' && (
+      {alias !== undefined && alias !== path && isUnambiguous(alias, moment.step) && (
         <i class="soft"> same object as {alias}</i>
       )}
     </>

@@ -26,7 +26,7 @@ interface Double {
 
 /** References from here on cannot collide with those of a language's tracer. */
 const firstRef = 1_000_000_000;
-/** A test that creates a clock in each round of a loop shows only the latest ones. */
+/** A test that creates a clock in each round of a loop shows only the latest ones, the newest first. */
 const maxNamesakes = 2;
 
 /** How a story writes the calls of Python's special methods. */
@@ -151,7 +151,7 @@ export class Environment implements EnvironmentListener {
     const groups = [...(this.#doubles.get(testCase.current)?.values() ?? [])];
     return [
       ...ofNode.map(([name, value]) => ({ name, read: () => value })),
-      ...groups.flatMap((namesakes) => namesakes.slice(-maxNamesakes)),
+      ...groups.flatMap((namesakes) => namesakes.slice(-maxNamesakes).reverse()),
     ];
   }
 
