@@ -21,7 +21,7 @@ reads-the-whole-body:
 float-seconds:
   stage: http
   kind: core
-  test: story('The link’s remaining lifetime shrinks while it is cached.', async (s) => {
+  test: limits the max-age of a 301 to the link’s remaining lifetime
   belief: Dividing two integers gives an integer.
   edits:
     app.py:
