@@ -107,12 +107,14 @@ function partName(container: Values, key: string): string {
 
 function printSides(expected: unknown, received: unknown): [string, string] {
   if (typeof expected === 'string' && typeof received === 'string') return printStrings(expected, received);
-  return [
-    isMatcher(expected) && !wording.python
-      ? (expected.toAsymmetricMatcher?.() ?? `${String(expected)} ${print(expected.sample)}`)
-      : print(expected),
-    print(received),
-  ];
+  const matcher = wording.python ? undefined : printMatcher(expected);
+  return [matcher ?? print(expected), print(received)];
+}
+
+/** An asymmetric matcher as text, such as `Any<Number>`. Undefined for any other value. */
+export function printMatcher(value: unknown): string | undefined {
+  if (!isMatcher(value)) return undefined;
+  return value.toAsymmetricMatcher?.() ?? `${String(value)} ${print(value.sample)}`;
 }
 
 /** The number of characters shown before the first difference between two long strings. */

@@ -134,3 +134,9 @@ it('writes a long value on several lines, with its fields in the expected order'
   const line = "{ to: 'n2', type: 'vote', term: 2, granted: false }";
   expect(error).toMatchObject({ expected: `[\n  ${line},\n  ${line},\n]`, actual: `[${line}]` });
 });
+
+it('prints a matcher in the expected value by its name', () => {
+  const error = { name: 'AssertionError', expected: { id: expect.any(Number) as unknown }, actual: {} };
+  describeComparison(error, () => 'its fields');
+  expect(error.expected).toBe('{ id: Any<Number> }');
+});

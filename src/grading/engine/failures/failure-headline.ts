@@ -1,10 +1,10 @@
 import { codeSpan as code } from '../../../domain/code-spans.ts';
-import { isPlainObject, literal } from '../../../kit/literal.ts';
+import { isPlainObject, literal, type CustomLiteral } from '../../../kit/literal.ts';
 import { print } from '../../../kit/print.ts';
 import { inLanguage, wording } from '../../../kit/wording.ts';
 import { isDict, markDict } from '../../python/dicts.ts';
 import { describeJavaScriptClaim, describePythonClaim } from './failure-claim.ts';
-import { firstDifference, type Difference, type Equality } from './failure-difference.ts';
+import { firstDifference, printMatcher, type Difference, type Equality } from './failure-difference.ts';
 import { callsIn, nounOf, sentence, shouldBe, subjectOf, type Subject } from './failure-subject.ts';
 
 /** A failed assertion, with the values that it compared and the kit's story. */
@@ -184,14 +184,14 @@ export function describeComparison(
     Object.assign(error, python.compared({ expected: error.expected, actual: error.actual }, kind));
   }
   if (error.headline === undefined) Object.assign(error, headlineOf(error));
-  const text = (value: unknown): unknown => {
+  const text = (value: unknown, custom?: CustomLiteral): unknown => {
     if (typeof value === 'string' && (error.name !== 'AssertionError' || error.isPrinted)) return value;
     const width = isFlatList(value) ? Infinity : 64;
     if (python) return python.wholeValue(value, width);
-    return literal(value, { width, maxValues: 600 }) ?? inspect(value, { truncate: 4_000 });
+    return literal(value, { width, maxValues: 600, custom }) ?? inspect(value, { truncate: 4_000 });
   };
   error.actual = text(inOrderOf(error.expected, error.actual));
-  error.expected = text(error.expected);
+  error.expected = text(error.expected, printMatcher);
 }
 
 const isFlatList = (value: unknown): boolean =>
