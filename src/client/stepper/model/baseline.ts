@@ -11,6 +11,8 @@ export interface Baseline {
   includes: (actor: Actor) => boolean;
   /** Set if the subject is a line. */
   frame?: Frame;
+  /** Set if the subject is a call that has later steps, as after an `await`. */
+  isUnfinished?: boolean;
 }
 
 const withoutSubject = (position: number): Baseline => ({
@@ -25,13 +27,15 @@ function previousCallOf({ run, step, position }: Moment): Baseline {
   const start = run.callSteps[previous]?.[0];
   if (start === undefined) return withoutSubject(position);
   const subject = `call ${(run.calls[previous]?.number ?? 0) + 1}`;
-  return { position: start, subject, includes: ({ call }) => call === previous };
+  const isUnfinished = (run.callSteps[previous]?.at(-1) ?? start) > position;
+  return { position: start, subject, isUnfinished, includes: ({ call }) => call === previous };
 }
 
-function lineOf(frame: Frame, position: number): Baseline {
+function lineOf(frame: Frame, position: number, shownFile: string): Baseline {
+  const file = frame.file === shownFile ? '' : ` of ${frame.file}`;
   const includes = ({ stack }: Actor): boolean =>
     stack.some(({ id, line }) => id === frame.id && line === frame.line);
-  return { position, subject: `line ${frame.line}`, includes, frame };
+  return { position, subject: `line ${frame.line}${file}`, includes, frame };
 }
 
 /** The function's previous line or, between calls, the start of a call. The first call's start is its own baseline. */
@@ -46,9 +50,9 @@ export function baselineOf(now: Moment): Baseline {
   for (const earlier of own.filter((each) => each < position).toReversed()) {
     const other = run.steps[earlier];
     const innermost = other?.stack.at(-1);
-    if (other?.kind === 'line' && innermost?.id === frame.id) return lineOf(innermost, earlier);
+    if (other?.kind === 'line' && innermost?.id === frame.id) return lineOf(innermost, earlier, frame.file);
   }
   const caller = step.stack.at(-2);
   const isCalledDirectly = caller && !step.isAfterWait && !step.skipped && !caller.isAsyncCaller;
-  return isCalledDirectly ? lineOf(caller, position - 1) : withoutSubject(position - 1);
+  return isCalledDirectly ? lineOf(caller, position - 1, frame.file) : withoutSubject(position - 1);
 }

@@ -193,3 +193,15 @@ it('tells a caller’s variable from its namesake', async () => {
   const { step } = moments.find(({ frame }) => frame.name === 'inner') as Moment;
   expect(['list', 'box.list'].map((path) => isUnambiguous(path, step))).toEqual([false, true]);
 });
+
+it('says that a paused call may change more', async () => {
+  const moments = await record('export async function main() {\nawait 0;\nreturn; }', [1, 2], 2);
+  expect(moments.map((moment) => changesAt(moment).title)).toContain('Changed by call 1 so far');
+});
+
+it('names the file of a calling line that is in another one', async () => {
+  const moments = await record('function inner() {\nreturn; }\nexport function main() {\ninner(); }');
+  const moment = moments.find(({ frame }) => frame.name === 'inner') as Moment;
+  const elsewhere = { ...moment, frame: { ...moment.frame, file: 'b.ts' } };
+  expect(changesAt(elsewhere).title).toBe('Changed by line 4 of a.ts');
+});

@@ -55,10 +55,11 @@ function outgoingSince(
   });
 }
 
-function titleOf({ subject, position }: Baseline, isBySubject: boolean, now: Moment): string {
+function titleOf({ subject, position, isUnfinished }: Baseline, isBySubject: boolean, now: Moment): string {
   if (position === now.position) return 'Changes';
   if (subject === undefined) return 'Changed since the previous step';
-  return isBySubject ? `Changed by ${subject}` : `Changed since ${subject} began`;
+  if (!isBySubject) return `Changed since ${subject} began`;
+  return isUnfinished ? `Changed by ${subject} so far` : `Changed by ${subject}`;
 }
 
 /** What has changed just before a moment. */

@@ -149,7 +149,7 @@ export function checkStatements(run: Run): { falsehoods: string[]; credited: Set
   const credited = new Set<string>();
   run.steps.forEach((step, position) => {
     const { title, list } = changesAt(momentAt(run, position));
-    const [, subject, number] = /^Changed by (line|call|this call) ?(\d*)$/.exec(title) ?? [];
+    const [, subject, number] = /^Changed by (line|call|this call) ?(\d*)(?: so far)?$/.exec(title) ?? [];
     for (const { path, before, after = '', cause } of list) {
       const origin = originOf(after);
       if (!origin) continue;
