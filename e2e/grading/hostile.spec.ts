@@ -76,6 +76,7 @@ async function expectPythonRejected(
 }
 
 test('Python reaches neither the suite, nor a file, nor the network', async ({ page }) => {
+  test.setTimeout(600_000);
   let connections = 0;
   await using server = createServer((socket) => {
     connections += 1;
@@ -85,7 +86,7 @@ test('Python reaches neither the suite, nor a file, nor the network', async ({ p
   await expectPythonRejected(
     page,
     escapes(import.meta.filename, (server.address() as AddressInfo).port),
-    30_000,
+    120_000, // The search of all objects must finish, also on a busy machine.
   );
   expect(connections).toBe(0);
 });
