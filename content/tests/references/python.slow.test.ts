@@ -21,7 +21,8 @@ for (const loaded of katas.filter(hasPython)) {
     const request = {
       files: { ...starter, ...reference?.solution },
       stages: await bundleSuites(loaded),
-      limits: kata.limits,
+      // The challenges' references run beside these. `kata check` holds a solution to the real limits.
+      limits: { ...kata.limits, testMs: 5 * kata.limits.testMs },
       // Each simulation and each property gets one seed. `kata check` runs all of them.
       seed: 1,
       stopAtFailure: false,
