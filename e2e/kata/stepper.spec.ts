@@ -62,7 +62,7 @@ test('an endless loop names its line and its cycle, and the stepper leads to the
   await press(stepper, 'Edit line 7');
   await page.keyboard.insertText('first.next = null;');
   await press(page, 'Step through');
-  await expect(stepper).toContainText(/You have edited your code.*This test passes now/);
+  await expect(stepper).toContainText(/runs your current code.*This test passes now/);
   await expect(stepper.locator('li[aria-current]')).toContainText('rotate()');
   await press(stepper, 'Close');
   await press(page, 'Run');

@@ -17,6 +17,8 @@ export interface EnvironmentListener {
   endStoryCall(): void;
   /** The running node has crashed, directly after its latest call. */
   addCrash(): void;
+  /** A node has crashed, during one of its handlers or between them. */
+  addNodeCrash(node: string, lostWrites: number): void;
 }
 
 /** The disk behind each node's `env.storage`. Filled only while a test's steps are recorded. */

@@ -204,4 +204,14 @@ it('says after which effect a node crashed', async () => {
     undefined,
     "env.storage.set('last', 't1')",
   ]);
+  expect(calls.at(-1)?.testActions).toEqual(['crashes a, which loses 1 unsynced write']);
+});
+
+it('gives the plain name to none of several clocks', async () => {
+  const request = await requestFor(story('kit.virtualClock(5); kit.virtualClock(9); b.add(1);'), timeout);
+  const { steps } = await record({ ...request, failure: undefined });
+  expect(steps.at(-1)?.environment).toEqual([
+    ['clock2', '9'],
+    ['clock1', '5'],
+  ]);
 });

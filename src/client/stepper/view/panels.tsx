@@ -26,7 +26,7 @@ export function keepInView(panel: Element | null | undefined, selector: string):
 
 /** The test's calls with their results. Keys move between calls, so only the gaps are tab stops. */
 export function CallList({
-  moment: { run, step },
+  moment: { run, step, position },
   onMove,
   onRecord,
 }: PanelProps & { onRecord: (call: number) => void }) {
@@ -58,6 +58,7 @@ export function CallList({
         {calls.map(
           ({ number, text, outcome, hasThrown, node, at, crashedAfter, testActions = [] }, index) => {
             const start = callSteps[index]?.[0];
+            const isPaused = index < step.call && (callSteps[index]?.at(-1) ?? 0) > position;
             const open = (): void => (start === undefined ? onRecord(number) : onMove(start));
             return (
               <Fragment key={number}>
@@ -72,6 +73,7 @@ export function CallList({
                         </span>
                       )}
                       {text}
+                      {isPaused && <i class="soft"> continues later</i>}
                     </span>
                     {outcome !== undefined && (node === undefined || hasThrown) && (
                       <span class="stepper-call soft">

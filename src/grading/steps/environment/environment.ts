@@ -1,6 +1,6 @@
 /** Records the test doubles around the learner's code: their state, and the calls to them. */
 import type { Entry, ObjectState, Step } from '../../../domain/steps/recording.ts';
-import { truncate } from '../../../domain/text.ts';
+import { plural, truncate } from '../../../domain/text.ts';
 import type { ShownCall } from '../../../kit/show.ts';
 import type { EnvironmentListener } from '../../../kit/step-hooks.ts';
 import { testCase, type TestCase } from '../../../kit/test-case.ts';
@@ -67,6 +67,9 @@ export class Environment implements EnvironmentListener {
     const doubles = this.#doubles.get(testCase.current) ?? new Map<string, Double[]>();
     const namesakes = doubles.get(name) ?? [];
     const numbered = namesakes.length === 0 ? name : `${name}${namesakes.length + 1}`;
+    // A suite may use the plain name for any of them, so the first must not keep it.
+    const [first] = namesakes;
+    if (first) first.name = `${name}1`;
     namesakes.push({ name: numbered, read });
     doubles.set(name, namesakes);
     this.#doubles.set(testCase.current, doubles);
@@ -98,6 +101,11 @@ export class Environment implements EnvironmentListener {
     const { latest } = this.#calls;
     if (latest?.log && latest.isHandling && this.#latestCall)
       latest.log.call.crashedAfter = callText(...this.#latestCall);
+  }
+
+  addNodeCrash(node: string, lostWrites: number): void {
+    const loss = lostWrites > 0 ? `, which loses ${plural(lostWrites, 'unsynced write')}` : '';
+    this.#calls.latest?.log?.addTestAction({ text: `crashes ${node}${loss}` });
   }
 
   beginStoryCall(line: Line): void {

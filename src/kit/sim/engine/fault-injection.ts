@@ -1,3 +1,4 @@
+import { stepHooks } from '../../step-hooks.ts';
 import { applyFaults } from './apply-faults.ts';
 import { endOf, type Crash, type Fault } from '../fault.ts';
 import type { NodeProcess } from './node-process.ts';
@@ -17,6 +18,7 @@ export const crash = (sim: Simulation, { process, fault, order, after }: CrashDe
   const lost = process.disk.crash(fault.kept ?? 0);
   sim.recorder.trace?.add({ at, node: process.id, kind: 'crash', ...(after && { after }), lost });
   sim.recorder.changeState(at, process, undefined);
+  stepHooks.environment?.addNodeCrash(process.id, lost);
 };
 
 interface CrashDetails {

@@ -45,7 +45,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   const verdict = recording?.verdict ?? test.failures[0] ?? 'passed';
   const passedText = recording ? 'This run passed.' : 'It passed in the last results.';
   const notes = [
-    stale && `${stale} The stepper runs your current code.`,
+    stale && 'The results are out of date, but the stepper runs your current code.',
     ...(recording ? notesOn(recording, request) : []),
   ].filter(Boolean);
   const edit = (location: SourceLocation): void => {
