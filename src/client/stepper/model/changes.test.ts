@@ -182,7 +182,7 @@ it('does not name a returned object like a variable', async () => {
     'export function main(result) {\nreturn (result.list.push(1), result.list); }',
     [{ list: [] }],
   );
-  expect(moments.at(-1)?.paths.values().toArray()).toEqual(['result', '(result)']);
+  expect([...(moments.at(-1)?.paths.values() ?? [])]).toEqual(['result', '(result)']);
 });
 
 it('tells a caller’s variable from its namesake', async () => {
