@@ -28,7 +28,7 @@ export interface Declaration {
   offset: number;
   /** Only in a language whose blocks have variables of their own. */
   line?: number;
-  /** The ID of the frame that holds it. Absent if that is unknown, or if a loop creates it anew in each iteration. */
+  /** The ID of the frame that holds it. Absent if that is unknown, or if each iteration of a loop has its own copy. */
   owner?: number;
 }
 

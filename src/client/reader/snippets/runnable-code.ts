@@ -7,7 +7,6 @@ import { SnippetOutput } from './snippet-output.ts';
 import { queryRequired } from '../query-required.ts';
 import { openSavedCell, showEarlierEdits, type SavedCell } from './saved-cell.ts';
 import { SnippetEditing } from './snippet-editing.ts';
-import { revealCaret } from './reveal-caret.ts';
 import { loadRunner } from './lazy-tools.ts';
 
 /** A runnable snippet, which becomes an editor on a click or key press. The markup is in `RunnableFrame.astro`. */
@@ -171,6 +170,14 @@ function errorMarks(failure: Failure | undefined, text: string): { offset: numbe
   const linesAbove = text.split('\n').slice(0, line - 1);
   const lineStart = linesAbove.reduce((sum, above) => sum + above.length + 1, 0);
   return [{ offset: lineStart + column - 1, message: failure.message }];
+}
+
+/** Scrolls the page if the caret of a cell's editor is behind the bar, which a goal pins to the bottom of the window. */
+function revealCaret(cell: HTMLElement): void {
+  const caret = cell.querySelector('.monaco-editor.focused .cursor')?.getBoundingClientRect();
+  const bar = cell.querySelector('.runnable-bar')?.getBoundingClientRect();
+  if (!caret || !bar || caret.bottom <= bar.top) return;
+  scrollBy({ top: caret.bottom + caret.height - bar.top, behavior: 'instant' });
 }
 
 customElements.define('runnable-code', RunnableCode);

@@ -11,7 +11,7 @@ export interface Variable {
   declaration: AnyNode;
   /** Set if it is not `const`, or holds a new object. */
   mayChange?: boolean;
-  /** The function whose invocation holds it, unless a loop creates it anew in each iteration. */
+  /** The function whose invocation holds it, unless each iteration of a loop has its own copy. */
   owner?: FunctionNode | undefined;
 }
 
