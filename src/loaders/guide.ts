@@ -14,55 +14,71 @@ export interface GuidePage {
 export interface GuideGroup {
   id: string;
   title: string;
-  pages: GuidePage[];
+  /** Pages that show the ordinary way to do something, in reading order. */
+  tasks: GuidePage[];
+  /** Pages for looking up details. */
+  reference: GuidePage[];
 }
 
 const readers = [
   {
     id: 'learners',
     title: 'For learners',
-    pages: [
-      'design-page',
-      'your-own-editor',
+    tasks: [
       'stepping-through-a-test',
-      'node-protocol',
+      'your-own-editor',
+      'design-page',
       'mock-interviews',
       'what-browsers-store',
+    ],
+    reference: [
+      'stepper-reference',
+      'runner-reference',
+      'node-protocol',
+      'design-page-reference',
+      'storage-reference',
     ],
   },
   {
     id: 'teachers',
     title: 'For teachers',
-    pages: [
-      'teaching-this-course',
-      'assignments',
+    tasks: ['first-grades', 'teaching-this-course', 'assignments', 'back-to-the-lms', 'publishing'],
+    reference: [
+      'what-hidden-means',
       'grading-a-class',
-      'back-to-the-lms',
+      'grades-reference',
       'autograders',
       'large-classes',
-      'what-hidden-means',
-      'publishing',
+      'hosting',
+      'webcontainers',
     ],
   },
   {
     id: 'authors',
     title: 'For authors',
-    pages: [
+    tasks: [
       'a-course-of-your-own',
       'writing-lessons',
       'figures-and-widgets',
       'your-first-kata',
       'suites-that-catch-wrong-solutions',
+      'challenges',
+    ],
+    reference: [
       'the-kit',
       'python',
-      'challenges',
       'challenges-with-handlers',
       'searching-for-faults',
       'reviews-and-incidents',
       'lab-reference',
     ],
   },
-  { id: 'maintainers', title: 'For maintainers', pages: ['how-lockstep-is-built', 'performance'] },
+  {
+    id: 'maintainers',
+    title: 'For maintainers',
+    tasks: ['how-lockstep-is-built'],
+    reference: ['source-map', 'test-reference', 'tested-systems', 'performance'],
+  },
 ];
 
 function toPage(entry: CollectionEntry<'guide'>): GuidePage {
@@ -77,12 +93,14 @@ function toPage(entry: CollectionEntry<'guide'>): GuidePage {
 export async function guideGroups(): Promise<GuideGroup[]> {
   if (!existsSync(guideDir)) return [];
   const pages = (await getCollection('guide')).map(toPage);
+  const pagesWithId = (id: string): GuidePage[] => pages.filter(({ entry }) => entry.id === id);
   const groups = readers.map((reader) => ({
     ...reader,
-    pages: reader.pages.flatMap((id) => pages.filter(({ entry }) => entry.id === id)),
+    tasks: reader.tasks.flatMap(pagesWithId),
+    reference: reader.reference.flatMap(pagesWithId),
   }));
-  const listed = readers.flatMap((reader) => reader.pages);
+  const listed = readers.flatMap((reader) => [...reader.tasks, ...reader.reference]);
   const unlisted = pages.filter(({ entry }) => !listed.includes(entry.id));
-  const all = [...groups, { id: 'other-pages', title: 'Other pages', pages: unlisted }];
-  return all.filter((group) => group.pages.length > 0);
+  const all = [...groups, { id: 'other-pages', title: 'Other pages', tasks: unlisted, reference: [] }];
+  return all.filter((group) => group.tasks.length + group.reference.length > 0);
 }

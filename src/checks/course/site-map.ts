@@ -36,7 +36,8 @@ export async function buildSiteMap(
   const site = new Map<string, Set<string> | undefined>();
   for (const page of await fixedPages()) site.set(page, undefined);
   for (const file of await filesIn(join(courseRoot, 'public'))) site.set(`/${file}`, undefined);
-  for (const file of await filesIn(guideDir)) site.set(`/guide/${file.replace(/\.md$/, '')}/`, undefined);
+  for (const file of await filesIn(guideDir))
+    if (file.endsWith('.md')) site.set(`/guide/${file.replace(/\.md$/, '')}/`, undefined);
   for (const slug of designs?.keys() ?? []) site.set(`/lab/${slug}/`, undefined);
   for (const { id } of tracks)
     for (const page of ['', 'summary/']) site.set(`/tracks/${id}/${page}`, undefined);
