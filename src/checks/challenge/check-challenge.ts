@@ -18,6 +18,7 @@ import { checkDeployments } from './check-deployments.ts';
 import { checkInvestigation } from './check-investigation.ts';
 import { checkMutants } from './check-mutants.ts';
 import { checkVariants } from './check-variants.ts';
+import { checkWhiteboard } from './check-whiteboard.ts';
 import { checkWorkingDesigns } from './check-working-designs.ts';
 
 interface Proof extends LoadedChallenge {
@@ -52,6 +53,7 @@ export async function checkChallenge(
   const passing = loaded.references.filter((_, index) => references[index]?.check.problems.length === 0);
   const deployments = quick ? [] : [await checkDeployments(loaded, passing, simulate)];
   const workingDesigns = quick ? [] : await checkWorkingDesigns(loaded, simulate);
+  const approaches = await checkWhiteboard(loaded, simulate, (impostor) => checkImpostor(proof, impostor));
   const mutants = quick || skipMutants ? [] : await checkMutants(loaded, passing, simulate);
   return [
     // A review asks for a small repair, which may have only one good form.
@@ -63,6 +65,7 @@ export async function checkChallenge(
     ...failing,
     ...impostors,
     ...workingDesigns,
+    ...approaches,
     ...variants,
     ...mutants,
     checkCoverage(proof, impostors),

@@ -2,6 +2,7 @@
 import { countStages } from '../../domain/course/challenge.ts';
 import { describeCost } from '../../lab/challenge/describe.ts';
 import { judge, type Simulate } from '../../lab/challenge/judge.ts';
+import type { WorkingDesign } from '../../lab/interview/working-design.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import { workingDesignsOf } from '../../loaders/challenges/working-designs.ts';
 import type { CheckResult } from '../check-results.ts';
@@ -13,19 +14,31 @@ export async function checkWorkingDesigns(
 ): Promise<CheckResult[]> {
   const { challenge, interview } = loaded;
   if (!interview) return [];
-  const scenarios = loaded.scenarios.filter((scenario) => !scenario.private);
   const designs = await workingDesignsOf(loaded);
-  const checks = designs.map(async ({ parts, handlers }, index): Promise<CheckResult[]> => {
+  const checks = designs.map(async (design, index): Promise<CheckResult[]> => {
     const stage = challenge.handlers?.stages[index]?.id ?? '';
     const name = interview.workingDesigns[stage];
     if (name === undefined) return [];
     const title = `working design \`${name}\` passes the stage \`${stage}\``;
-    const options = { handlers, maxStages: index + 1, stopAtFailure: true };
-    const verdict = await judge(challenge, scenarios, parts, simulate, options);
-    if (countStages(verdict.marks) > index) return [{ title, problems: [] }];
-    const failed = verdict.scenarios.find(({ state }) => state !== 'passed');
-    const reason = failed ? `\`${failed.id}\`: ${failed.missed.join(' ')}` : describeCost(challenge, verdict);
-    return [{ title, problems: [`${reason} Name another design in \`interview.yaml\`.`] }];
+    const failure = await findStageFailure(loaded, design, index, simulate);
+    if (failure === undefined) return [{ title, problems: [] }];
+    return [{ title, problems: [`${failure} Name another design in \`interview.yaml\`.`] }];
   });
   return (await Promise.all(checks)).flat();
+}
+
+/** Why a design does not pass the stages up to the one with this index. Undefined if it does. */
+export async function findStageFailure(
+  { challenge, scenarios }: LoadedChallenge,
+  { parts, handlers }: WorkingDesign,
+  index: number,
+  simulate: Simulate,
+): Promise<string | undefined> {
+  const published = scenarios.filter((scenario) => !scenario.private);
+  const options = { handlers, maxStages: index + 1, stopAtFailure: true };
+  const verdict = await judge(challenge, published, parts, simulate, options);
+  if (countStages(verdict.marks) > index) return undefined;
+  if (verdict.state === 'rejected') return verdict.problems.join(' ');
+  const failed = verdict.scenarios.find(({ state }) => state !== 'passed');
+  return failed ? `\`${failed.id}\`: ${failed.missed.join(' ')}` : describeCost(challenge, verdict);
 }

@@ -185,7 +185,7 @@ const handlerEditSchema = z.strictObject({ replace: z.string().min(1), with: z.s
 export type HandlerEdit = z.infer<typeof handlerEditSchema>;
 
 /** An author's design, written as a change to the starting design or to a reference. */
-const derivedDesign = {
+export const derivedDesign = {
   from: slugSchema.default('start').describe('`start` or the name of an earlier reference'),
   parts: changeSchema.shape.parts,
   handlers: z.array(handlerEditSchema).default([]).describe('edits to the handlers of `from`'),

@@ -3,6 +3,7 @@ import { fingerprint } from '../../domain/fingerprint.ts';
 import { z } from '../../domain/zod.ts';
 import { slugSchema } from '../challenge/schema.ts';
 import type { Attempt } from './attempt.ts';
+import { whiteboardQuestionSchema } from './whiteboard.ts';
 
 const questionSchema = z.strictObject({
   ask: z.string().min(10).max(120).describe('what the candidate asks; it must not contain the answer'),
@@ -21,11 +22,15 @@ export type ClarifyingQuestion = z.infer<typeof questionSchema> & { id: string }
 export const interviewScriptSchema = z.strictObject({
   opening: z.string().min(10).max(120).describe('the task in one vague sentence, without a requirement'),
   questions: z.record(slugSchema, questionSchema).describe('the clarifying questions by ID, in any order'),
+  whiteboard: z
+    .record(slugSchema, whiteboardQuestionSchema)
+    .optional()
+    .describe('by stage: the question and its approaches, for an interview without code'),
   workingDesigns: z
     .record(slugSchema, slugSchema)
     .default({})
     .describe(
-      'by stage: the impostor or reference for a learner who moves on; by default, the first reference',
+      'without `whiteboard`, by stage: the impostor or reference for a learner who moves on; by default, the first reference',
     ),
 });
 export type InterviewScript = z.infer<typeof interviewScriptSchema>;

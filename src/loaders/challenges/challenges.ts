@@ -31,6 +31,7 @@ import {
   findStageProblems,
 } from '../../lab/challenge/validate.ts';
 import { interviewScriptSchema, type InterviewScript } from '../../lab/interview/script.ts';
+import type { WhiteboardQuestion } from '../../lab/interview/whiteboard.ts';
 import { applyChange } from '../../lab/model/change.ts';
 import type { Change } from '../../lab/model/design.ts';
 import { violationRules } from '../../lab/model/findings.ts';
@@ -47,6 +48,7 @@ import { deriveHandlers, readHandlerCode, readWorkloadFiles } from './handler-fi
 import { findMutantListProblems, harmlessMutantsSchema, type HarmlessMutants } from './harmless-mutants.ts';
 import { findScriptProblems } from './interview-file.ts';
 import { findIncidentProblems, findReviewProblems } from './investigation-files.ts';
+import { deriveWhiteboard } from './whiteboard.ts';
 import { adaptExercise, readAdaptedFile } from '../included/adapt.ts';
 import { isFromPackage, locateItem, rejectPartialCopy, withIncludedIds } from '../included/included.ts';
 
@@ -68,6 +70,8 @@ export interface LoadedChallenge {
   harmlessMutants?: HarmlessMutants | undefined;
   /** Undefined without `interview.yaml`. */
   interview?: InterviewScript | undefined;
+  /** One question for each stage. Undefined unless `interview.yaml` has `whiteboard`. */
+  whiteboard?: WhiteboardQuestion[] | undefined;
   /** In a review: the handlers before the pull request. */
   before?: string | undefined;
   brief: string;
@@ -232,6 +236,11 @@ export async function loadChallenge(
       report(`\`impostors.yaml\`, \`${name}\``, [`\`rule\` must be one of \`${known.join('`, `')}\`.`]);
     impostors.push({ ...(await derive('impostors', name, { from, parts, handlers: edits })), ...claim });
   }
+  const whiteboard =
+    interview?.whiteboard &&
+    deriveWhiteboard(challenge, interview.whiteboard, [...references, ...impostors], (problem) =>
+      report('`interview.yaml`, `whiteboard`', [problem]),
+    );
   if (problems.length > 0) throw error();
   return {
     dir,
@@ -243,6 +252,7 @@ export async function loadChallenge(
     soundTricks,
     harmlessMutants,
     interview,
+    whiteboard,
     ...texts,
   };
 }

@@ -99,13 +99,19 @@ export async function deriveHandlers(
   edits: readonly HandlerEdit[],
   report: (problem: string) => void,
 ): Promise<string> {
-  return edits.reduce(
-    (text, { replace, with: next }) => {
-      const matches = text.split(replace).length - 1;
-      if (matches !== 1)
-        report(`\`replace\` must match its handlers once, but \`${replace}\` matches ${matches} times.`);
-      return text.replace(replace, () => next);
-    },
-    (await readSourceFile(join(dir, file))) ?? base,
-  );
+  const own = await readSourceFile(join(dir, file));
+  return editHandlers(own ?? base, edits, report);
+}
+
+export function editHandlers(
+  code: string,
+  edits: readonly HandlerEdit[],
+  report: (problem: string) => void,
+): string {
+  return edits.reduce((text, { replace, with: next }) => {
+    const matches = text.split(replace).length - 1;
+    if (matches !== 1)
+      report(`\`replace\` must match its handlers once, but \`${replace}\` matches ${matches} times.`);
+    return text.replace(replace, () => next);
+  }, code);
 }

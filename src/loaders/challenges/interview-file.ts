@@ -7,7 +7,7 @@ const minOfEachKind = 3;
 /** More do not fit into the time for the requirements. */
 const maxUseful = 6;
 
-const listNames = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
+export const listNames = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
 /** `designs` are the names of the references and the impostors. */
 export function findScriptProblems(

@@ -1,0 +1,28 @@
+/** The part of the proof that shows that each approach of a mock interview passes or fails as `interview.yaml` says. */
+import type { Simulate } from '../../lab/challenge/judge.ts';
+import type { Impostor } from '../../lab/challenge/schema.ts';
+import type { Approach } from '../../lab/interview/whiteboard.ts';
+import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
+import type { CheckResult } from '../check-results.ts';
+import { findStageFailure } from './check-working-designs.ts';
+
+export function checkWhiteboard(
+  loaded: LoadedChallenge,
+  simulate: Simulate,
+  checkImpostor: (impostor: Impostor) => Promise<CheckResult>,
+): Promise<CheckResult[]> {
+  const checkApproach = async (approach: Approach, stage: string, index: number): Promise<CheckResult> => {
+    const { id, fails, say } = approach;
+    const subject = `approach \`${id}\` to \`${stage}\``;
+    if (fails === undefined) {
+      const failure = await findStageFailure(loaded, approach, index, simulate);
+      return { title: `${subject} passes`, problems: failure === undefined ? [] : [failure] };
+    }
+    const { problems } = await checkImpostor({ ...approach, name: id, belief: say, scenario: fails });
+    return { title: `${subject} fails \`${fails}\``, problems };
+  };
+  const checks = (loaded.whiteboard ?? []).flatMap(({ stage, approaches }, index) =>
+    approaches.map((approach) => checkApproach(approach, stage, index)),
+  );
+  return Promise.all(checks);
+}

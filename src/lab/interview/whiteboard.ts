@@ -1,0 +1,50 @@
+/** The questions of an interview at the whiteboard, in which the learner chooses among designs instead of writing code. */
+import { z } from '../../domain/zod.ts';
+import { derivedDesign, slugSchema, type Parts } from '../challenge/schema.ts';
+
+const approachSchema = z.strictObject({
+  say: z.string().min(20).max(280).describe('the approach, as a candidate would state it'),
+  tradeOff: z
+    .string()
+    .min(20)
+    .max(400)
+    .describe('shown after the question: what the approach gains and costs, or why it fails'),
+  fails: slugSchema
+    .optional()
+    .describe('for a wrong approach, what catches it: a scenario of this stage, or `budget`'),
+  rule: z.string().optional().describe('the invariant or the objective that it must miss there'),
+  ...derivedDesign,
+  from: slugSchema
+    .optional()
+    .describe('the reference or impostor that runs; by default, the one with this ID'),
+});
+
+export const whiteboardQuestionSchema = z.strictObject({
+  ask: z.string().min(20).max(400).describe('the interviewer’s question, which suits any design'),
+  change: z
+    .string()
+    .min(10)
+    .max(280)
+    .optional()
+    .describe('what the interviewer has added to all these designs, or changed in them'),
+  approaches: z
+    .record(slugSchema, approachSchema)
+    .describe('three or four, by ID; the next question builds on the first one without `fails`'),
+});
+export type WrittenQuestion = z.infer<typeof whiteboardQuestionSchema>;
+
+/** One answer to a question, with the design that implements it. */
+export interface Approach extends Omit<z.infer<typeof approachSchema>, 'from' | 'parts' | 'handlers'> {
+  id: string;
+  parts: Parts;
+  handlers: string;
+}
+
+export interface WhiteboardQuestion extends Omit<WrittenQuestion, 'approaches'> {
+  /** The ID of its stage. */
+  stage: string;
+  approaches: Approach[];
+}
+
+/** Whether the approach passes its question with the sizes that its author chose. */
+export const isSound = ({ fails }: Pick<Approach, 'fails'>): boolean => fails === undefined;
