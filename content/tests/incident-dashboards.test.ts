@@ -4,7 +4,7 @@ import {
   componentGraphs,
   systemGraphs,
   type Graph,
-  type Series,
+  type GraphSeries,
 } from '../../src/client/lab/investigation/graphs.ts';
 import { sum } from '../../src/domain/sum.ts';
 import {
@@ -17,11 +17,11 @@ import {
 import { capacityOf } from '../../src/lab/engine/core/create-simulation.ts';
 import { measureRun } from '../../src/lab/engine/measure.ts';
 import { machineCount } from '../../src/lab/model/kinds.ts';
-import type { Span } from '../../src/lab/model/telemetry.ts';
+import type { TelemetrySpan } from '../../src/lab/model/telemetry.ts';
 import { loadChallenges } from '../../src/loaders/challenges/challenges.ts';
 import { censuses, playIncident, type RunEvent } from './incident-events.ts';
 
-const linesOf = (graphs: Graph[]): Record<string, Series> =>
+const linesOf = (graphs: Graph[]): Record<string, GraphSeries> =>
   Object.fromEntries(
     graphs.flatMap(({ title, lines }) =>
       Object.entries(lines).map(([name, series]) => [`${title}: ${name}`, series]),
@@ -79,22 +79,23 @@ function busyMsOf({ count, intervalMs }: PlayedIncident, served: RunEvent[]): nu
 }
 
 /** Every line that these components can have, counted from the events. Several IDs stand for all clients. */
-function countLines(played: PlayedIncident, ids: string[]): Record<string, Series> {
+function countLines(played: PlayedIncident, ids: string[]): Record<string, GraphSeries> {
   const { intervalMs, scenario, count } = played;
   const events = played.events.filter(({ part }) => ids.includes(part));
   const ofType = (...types: RunEvent['type'][]): RunEvent[] =>
     events.filter(({ type }) => types.includes(type));
   const counts = (type: RunEvent['type']): number[] =>
     byInterval(played, ofType(type)).map(({ length }) => length);
-  const rates = (type: RunEvent['type']): Series => counts(type).map((each) => (each * 1_000) / intervalMs);
+  const rates = (type: RunEvent['type']): GraphSeries =>
+    counts(type).map((each) => (each * 1_000) / intervalMs);
   const ages = (...types: RunEvent['type'][]): number[][] =>
     byInterval(played, ofType(...types)).map((group) =>
       group.map(({ ageMs }) => ageMs).sort((a, b) => a - b),
     );
-  const meanAges = (type: RunEvent['type']): Series =>
+  const meanAges = (type: RunEvent['type']): GraphSeries =>
     ages(type).map((all) => (all.length > 0 ? sum(all) / all.length : undefined));
   const waits = ages('ok', 'error', 'timeout');
-  const latency = (share: number): Series => waits.map((all) => all[Math.ceil(share * all.length) - 1]);
+  const latency = (share: number): GraphSeries => waits.map((all) => all[Math.ceil(share * all.length) - 1]);
 
   const part = played.parts[ids[0] ?? ''] ?? expect.unreachable();
   const machines = part.kind === 'queue' ? 1 : machineCount(part);
@@ -138,7 +139,11 @@ function toleranceOf(name: string, value: number): number {
   return name.endsWith('in use') ? 0.1 : 1e-6;
 }
 
-function findDifferences(name: string, drawn: Series, counted: Series = expect.unreachable(name)): string[] {
+function findDifferences(
+  name: string,
+  drawn: GraphSeries,
+  counted: GraphSeries = expect.unreachable(name),
+): string[] {
   return counted.flatMap((value, index) => {
     const shown = drawn[index];
     const isClose = value !== undefined && Math.abs((shown ?? NaN) - value) <= toleranceOf(name, value);
@@ -146,7 +151,7 @@ function findDifferences(name: string, drawn: Series, counted: Series = expect.u
   });
 }
 
-const spansOf = (span: Span): Span[] => [span, ...span.children.flatMap(spansOf)];
+const spansOf = (span: TelemetrySpan): TelemetrySpan[] => [span, ...span.children.flatMap(spansOf)];
 
 describe.each(incidents)('$slug', (played) => {
   const { challenge, scenario, incident, parts, result, drawn, events, intervalMs } = played;
@@ -173,7 +178,7 @@ describe.each(incidents)('$slug', (played) => {
       );
     expect(shown.length).toBeGreaterThan(100);
     expect(shown.filter((key) => !happened.has(key))).toEqual([]);
-    const belongsTo = (parent: Span, { part, isTask }: Span): boolean | undefined =>
+    const belongsTo = (parent: TelemetrySpan, { part, isTask }: TelemetrySpan): boolean | undefined =>
       isTask ? part === parent.part : parts[parent.part]?.calls.some(({ to }) => to === part);
     expect(spans.filter((span) => !span.children.every((child) => belongsTo(span, child)))).toEqual([]);
   });

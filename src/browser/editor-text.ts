@@ -11,7 +11,7 @@ export const filesWithoutBom = (files: Files): Files =>
   Object.fromEntries(Object.entries(files).map(([path, text]) => [path, withoutBom(text)]));
 
 /** Replaces the range from `start` to `end` (UTF-16 offsets into the old text) with `text`. */
-export interface Replacement {
+export interface TextReplacement {
   start: number;
   end: number;
   text: string;
@@ -21,7 +21,7 @@ export interface Replacement {
  * The single replacement that turns `before` into `after`, excluding their common prefix and suffix, so that the caret,
  * folds and undo history outside it are preserved. Undefined if the texts are equal.
  */
-export function replacementBetween(before: string, after: string): Replacement | undefined {
+export function replacementBetween(before: string, after: string): TextReplacement | undefined {
   if (before === after) return undefined;
   const minLength = Math.min(before.length, after.length);
   let start = 0;

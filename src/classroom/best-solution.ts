@@ -1,9 +1,9 @@
 import { plural } from '../domain/text.ts';
 import { compareLists } from './compare-lists.ts';
 import { hasLoadError, type LedgerEntry } from './results/ledger-entry.ts';
-import type { Solution } from './submissions/submission.ts';
+import type { SubmittedSolution } from './submissions/submission.ts';
 
-type GradedSolution = Solution & Pick<LedgerEntry, 'report' | 'problem' | 'isLoadError'>;
+type GradedSolution = SubmittedSolution & Pick<LedgerEntry, 'report' | 'problem' | 'isLoadError'>;
 
 /**
  * Chooses among the solutions in one hand-in, of which there is at least one. `notes` tell the instructor and the

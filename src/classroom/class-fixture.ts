@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import { tinyKata } from '../loaders/katas/kata-fixture.ts';
 
-export type Contents = Readonly<Record<string, string | Uint8Array>>;
+export type FileContents = Readonly<Record<string, string | Uint8Array>>;
 
 /** Solutions of the tiny kata that earn 100, 50 and 0 points. */
 export const code = {
@@ -12,7 +12,7 @@ export const code = {
   starter: tinyKata['starter/counter.ts'],
 };
 
-export const zip = (files: Contents): Uint8Array =>
+export const zip = (files: FileContents): Uint8Array =>
   zipSync(Object.fromEntries(Object.entries(files).map(([path, content]) => [path, Buffer.from(content)])));
 
 /** A file from **Hand in** for the tiny kata. */
@@ -25,7 +25,7 @@ export const handIn = (name: string, text: string, exportedAt = '2026-10-01T10:0
     workspaces: [{ slug: 'tiny', kataVersion: 1, revision: 1, updatedAt: 0, files: { 'counter.ts': text } }],
   });
 
-export async function writeContents(dir: string, files: Contents): Promise<void> {
+export async function writeContents(dir: string, files: FileContents): Promise<void> {
   for (const [path, content] of Object.entries(files)) {
     await mkdir(dirname(join(dir, path)), { recursive: true });
     await writeFile(join(dir, path), content);

@@ -4,7 +4,7 @@ import type { Files } from '../domain/files.ts';
 import type { Report, StageReport, TestOutcome } from '../domain/report.ts';
 import { tinyJson } from '../loaders/katas/kata-fixture.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
-import { writeContents, zip, type Contents } from './class-fixture.ts';
+import { writeContents, zip, type FileContents } from './class-fixture.ts';
 import { gradeClass } from './grade-class.ts';
 import type { Graders } from './graders/graders.ts';
 import { hash, type KataGrader } from './graders/kata-grader.ts';
@@ -80,7 +80,7 @@ export class FakeClass {
   }
 
   /** Grades a download, and writes the reports. `printed` and `table` are the rows in the terminal and in `grades.csv`. */
-  async grade(files: Contents, options: GradingOptions = {}) {
+  async grade(files: FileContents, options: GradingOptions = {}) {
     const course = { known: ['tiny'], katas: [tiny] };
     const graders: Graders = {
       course,

@@ -2,7 +2,13 @@ import { challengeId, isChallengeId } from '../domain/course/challenge.ts';
 import { findNewOverrides, saveOverrides } from './adjustments/overrides.ts';
 import { openTerm, type Assignment, type Term } from './assignments.ts';
 import { listClass, type OrderedSubmission } from './class-list.ts';
-import { gradeAgain, gradeSubmission, hasCode, type GradingContext, type Outcome } from './grade-entry.ts';
+import {
+  gradeAgain,
+  gradeSubmission,
+  hasCode,
+  type GradingContext,
+  type GradingOutcome,
+} from './grade-entry.ts';
 import { openGraders, type Graders } from './graders/graders.ts';
 import { listResults, type Ledger } from './results/ledger.ts';
 import type { StoredEntry } from './results/ledger-entry.ts';
@@ -18,7 +24,7 @@ import {
   weightsFor,
   withRememberedScoring,
 } from './results/settings.ts';
-import { isInShard, markShard, type Shard } from './shard.ts';
+import { isInShard, markShard, type ClassShard } from './shard.ts';
 import { createRowPrinter } from './students/row-printer.ts';
 import type { SearchOptions } from './submissions/submission.ts';
 import { runInPool } from './graders/worker-pool.ts';
@@ -33,7 +39,7 @@ interface ClassRequest extends Exercises {
   /** Absolute paths that are not searched for submissions: the output folder and the roster. */
   except?: readonly string[];
   /** By default the whole class is graded. */
-  shard?: Shard | undefined;
+  shard?: ClassShard | undefined;
   /** Whether to run submissions in other languages, which nothing isolates. */
   runPrograms?: boolean | undefined;
   /** Called before `count` stored attempts at a kata are graded again. */
@@ -80,7 +86,7 @@ export async function gradeClass(
     );
     const run = <Task>(
       tasks: AsyncIterable<Task>,
-      grade: (task: Task, context: GradingContext) => Promise<Outcome>,
+      grade: (task: Task, context: GradingContext) => Promise<GradingOutcome>,
       add: (stored: StoredEntry) => Promise<void> | void,
     ): Promise<void> =>
       runInPool(tasks, concurrency, async (task, othersWaiting) => {

@@ -24,13 +24,13 @@ export interface GradingContext {
 }
 
 /** `isFault`: an engine failed or the kata does not load, so a retry may succeed. Undefined if it was postponed. */
-export type Outcome = { entry: LedgerEntry; isFault?: boolean } | undefined;
+export type GradingOutcome = { entry: LedgerEntry; isFault?: boolean } | undefined;
 
 /** Grades each of an attempt's `solutions`, and joins them into one entry. */
 async function gradeEach<One>(
   solutions: readonly One[],
-  grade: (one: One) => Promise<Outcome>,
-): Promise<Outcome> {
+  grade: (one: One) => Promise<GradingOutcome>,
+): Promise<GradingOutcome> {
   const entries: LedgerEntry[] = [];
   let fault: LedgerEntry | undefined;
   for (const solution of solutions) {
@@ -54,7 +54,10 @@ async function gradeEach<One>(
   return first && { entry: { ...first, ...(alternatives.length > 0 && { alternatives }) }, isFault };
 }
 
-export function gradeSubmission(submission: OrderedSubmission, context: GradingContext): Promise<Outcome> {
+export function gradeSubmission(
+  submission: OrderedSubmission,
+  context: GradingContext,
+): Promise<GradingOutcome> {
   const { student, attempt, handIn, revision, order, download, kata, alternatives = [] } = submission;
   const shared = { submission: student.name, student, attempt, handIn, revision, kata };
   const solutions = [submission, ...alternatives];
@@ -115,12 +118,12 @@ export function hasCode({ report, files, isProgram }: LedgerEntry): boolean {
 export const gradeAgain = (
   { alternatives = [], ...first }: LedgerEntry,
   context: GradingContext,
-): Promise<Outcome> =>
+): Promise<GradingOutcome> =>
   gradeEach([first, ...alternatives], async (entry) =>
     hasCode(entry) ? gradeStored(entry, context) : { entry },
   );
 
-async function gradeStored(stored: LedgerEntry, context: GradingContext): Promise<Outcome> {
+async function gradeStored(stored: LedgerEntry, context: GradingContext): Promise<GradingOutcome> {
   const { report, key: _, standard: __, ...entry } = stored;
   const { kata: slug = '' } = entry;
   const grader = await context.graders.find(slug, context.givesPartialCredit(slug));
@@ -149,7 +152,7 @@ async function gradeEntry(
   given: LedgerEntry,
   { ledger, graders, givesPartialCredit, runPrograms, othersWaiting }: GradingContext,
   submitted?: SubmittedProgram,
-): Promise<Outcome> {
+): Promise<GradingOutcome> {
   const { kata: slug = '', files } = given;
   const everyTest = givesPartialCredit(slug);
   const grader = await graders.find(slug, everyTest);

@@ -7,13 +7,13 @@ import type { Settings } from './results/settings.ts';
 import { formatPaths } from './submissions/submission.ts';
 
 /** One part of a class that is graded on several machines. `index` runs from 1 to `count`. */
-export interface Shard {
+export interface ClassShard {
   index: number;
   count: number;
 }
 
 /** Parses `2/8`. Throws a `CourseError` for anything else. */
-export function parseShard(text: string): Shard {
+export function parseShard(text: string): ClassShard {
   const [, index, count] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (index !== undefined && count !== undefined && index >= 1 && index <= count) return { index, count };
   throw new CourseError(
@@ -23,14 +23,14 @@ export function parseShard(text: string): Shard {
 }
 
 /** The shard depends only on the student's `key`, so a late submission does not move the others. */
-export const isInShard = ({ index, count }: Shard, key: string): boolean =>
+export const isInShard = ({ index, count }: ClassShard, key: string): boolean =>
   createHash('sha256').update(key).digest().readUInt32BE() % count === index - 1;
 
 /** The name of the file that marks a shard of one download, `batch`, as finished. Older results have no batch. */
-export const doneMarkerName = ({ index, count }: Shard, batch?: string): string =>
+export const doneMarkerName = ({ index, count }: ClassShard, batch?: string): string =>
   `${String(index)}-of-${String(count)}${batch === undefined ? '' : `.${batch}`}.done`;
 
-export function markShard(dir: string, shard: Shard, batch: string, isDone: boolean): Promise<void> {
+export function markShard(dir: string, shard: ClassShard, batch: string, isDone: boolean): Promise<void> {
   const path = join(resultsFolder(dir), doneMarkerName(shard, batch));
   return isDone ? writeFile(path, '') : rm(path, { force: true });
 }
@@ -38,7 +38,7 @@ export function markShard(dir: string, shard: Shard, batch: string, isDone: bool
 /** A sentence for each shard of an assignment that did not finish. Older results have only the markers of their shards. */
 export async function listUnfinished(dir: string, { katas, shards }: Settings): Promise<string[]> {
   const done = new Set((await listResults(dir, '.done')).map((path) => basename(path)));
-  const missing = (count: number, batch?: string): Shard[] =>
+  const missing = (count: number, batch?: string): ClassShard[] =>
     Array.from({ length: count }, (_, index) => ({ index: index + 1, count })).filter(
       (shard) => !done.has(doneMarkerName(shard, batch)),
     );

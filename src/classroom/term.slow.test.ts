@@ -9,7 +9,7 @@ import { mergeCommand } from '../cli/merge-command.ts';
 import { withdrawCommand } from '../cli/withdraw-command.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from './class-fixture.ts';
-import type { Contents } from './class-fixture.ts';
+import type { FileContents } from './class-fixture.ts';
 import { listResults } from './results/ledger.ts';
 import type { LedgerEntry } from './results/ledger-entry.ts';
 import { outputOf, readTable, writeKata } from './term-fixture.ts';
@@ -40,7 +40,7 @@ beforeEach(async () => {
   for (const slug of ['tiny', 'second'] as const) await writeKata(katas, slug);
 });
 
-async function grade(files: Contents, roster?: string[], more: CommandOptions = {}): Promise<string> {
+async function grade(files: FileContents, roster?: string[], more: CommandOptions = {}): Promise<string> {
   await writeContents(temp, { 'submissions.zip': zip(files), 'roster.csv': roster?.join('\n') ?? '' });
   const options = {
     kata: 'tiny',

@@ -5,7 +5,7 @@ import { gradescopeZip } from '../classroom/autograder/gradescope-zip.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
 import { describePageDifferences } from '../classroom/page-differences.ts';
 import { weightsFor } from '../classroom/results/settings.ts';
-import { UsageError } from '../local/local-error.ts';
+import { OptionError } from '../local/local-error.ts';
 import type { CommandOptions } from './command-options.ts';
 import { startCommand } from './folder-commands.ts';
 import { readWeights } from './result-options.ts';
@@ -15,7 +15,7 @@ import { challengeId } from '../domain/course/challenge.ts';
 export async function gradescopeCommand(folder: string, options: CommandOptions): Promise<string> {
   const { kata, challenge, revealPrivate, out = `${kata ?? challenge ?? ''}-autograder.zip` } = options;
   if ((kata === undefined) === (challenge === undefined))
-    throw new UsageError('Name one exercise, with `--kata <slug>` or `--challenge <slug>`.');
+    throw new OptionError('Name one exercise, with `--kata <slug>` or `--challenge <slug>`.');
   const weights = readWeights(options);
   const course = await loadExercises(folder, options);
   const { katas, challenges, scorings } = course;

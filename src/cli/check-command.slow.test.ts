@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import type { toJsonReport } from '../checks/kata/format.ts';
-import { runLockstep, type Outcome } from '../testing/command-line.ts';
+import { runLockstep, type CommandOutcome } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
 const temp = tempFolderForFile();
 
 /** Runs `lockstep kata` on the katas in `folder`. */
-const kata = (folder: string, ...args: string[]): Promise<Outcome> =>
+const kata = (folder: string, ...args: string[]): Promise<CommandOutcome> =>
   runLockstep(['kata', ...args, '--katas', join(temp, folder)]);
 
 const minus = 'this.#value = this.#value - Math.trunc(by)';

@@ -13,7 +13,7 @@ import { folderKata, needsPythonRuntime, starterFolder } from '../loaders/katas/
 import { katasDir, listKatas, type LoadedKata } from '../loaders/katas/katas.ts';
 import { loadPublishedKatas } from '../loaders/katas/published-katas.ts';
 import { readFolder, type LearnerFolder } from '../local/folder.ts';
-import { LocalError, UsageError } from '../local/local-error.ts';
+import { LocalError, OptionError } from '../local/local-error.ts';
 import { builtInKatasDir } from '../loaders/included/built-in.ts';
 
 /** Looks in `katas`, and then among Lockstep's own katas, so that the package works outside a course. Returns the kata as it is published. */
@@ -45,7 +45,7 @@ export async function startCommand(
 ): Promise<string> {
   const language = starterLanguages.find((known) => known === name.toLowerCase());
   if (!language)
-    throw new UsageError(
+    throw new OptionError(
       `There are no starters in \`${name}\`. Choose one of: ${starterLanguages.join(', ')}.`,
     );
   const loaded = await findKata(katas, slug);

@@ -18,7 +18,7 @@ import { isOwnItem } from '../loaders/included/own-items.ts';
 import { displayPath } from '../loaders/problems.ts';
 import { courseRoot, isCourse, root } from '../loaders/root.ts';
 import { writeScoring } from '../loaders/scoring-file.ts';
-import { UsageError } from '../local/local-error.ts';
+import { OptionError } from '../local/local-error.ts';
 import {
   assignedEntry,
   assignInDefinitions,
@@ -41,9 +41,9 @@ export async function addCommand(
   scoring?: string,
 ): Promise<string> {
   if (assignment !== undefined && assignment !== 'open' && assignment !== 'released')
-    throw new UsageError(`\`--assignment\` must be \`open\` or \`released\`, not \`${assignment}\`.`);
+    throw new OptionError(`\`--assignment\` must be \`open\` or \`released\`, not \`${assignment}\`.`);
   if (scoring !== undefined && !assignment)
-    throw new UsageError('`--scoring` needs `--assignment open` or `--assignment released`.');
+    throw new OptionError('`--scoring` needs `--assignment open` or `--assignment released`.');
   const names = readNames(typed, assignment);
   const before = included();
   const lines = assignment ? await assign(names, assignment, scoring) : await include(names);

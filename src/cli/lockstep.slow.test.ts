@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { root } from '../loaders/root.ts';
-import { runLockstep, type Outcome } from '../testing/command-line.ts';
+import { runLockstep, type CommandOutcome } from '../testing/command-line.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
 
 const course = tempFolderForFile();
 beforeAll(() => writeFiles(join(course, 'katas/tiny'), tinyKata));
 
 /** Runs a command line in which `COURSE` stands for the temporary course. */
-function lockstep(line: string, env: NodeJS.ProcessEnv = {}): Promise<Outcome> {
+function lockstep(line: string, env: NodeJS.ProcessEnv = {}): Promise<CommandOutcome> {
   const args = (line.match(/\S+/g) ?? []).map((word) => word.replace('COURSE', course));
   return runLockstep(args, { env: { ...process.env, ...env } });
 }

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { type Weights, allOrNothing, type Scoring } from '../domain/scoring/scoring.ts';
 import { separators, type Separator } from '../classroom/reports/csv.ts';
-import { UsageError } from '../local/local-error.ts';
+import { OptionError } from '../local/local-error.ts';
 import type { CommandOptions } from './command-options.ts';
 
 /** Reads `--partial` and `--weights`. Undefined if neither is given. */
@@ -10,7 +10,7 @@ export function readWeights({ partial, weights }: CommandOptions): Weights | und
   const text = weights ?? '2:1';
   const parsed = parseWeights(text);
   if (parsed) return parsed;
-  throw new UsageError(
+  throw new OptionError(
     `\`--weights\` takes \`core:edge\`, such as \`3:1\`, with a core weight above 0, not \`${text}\`.`,
   );
 }
@@ -19,7 +19,7 @@ export function readWeights({ partial, weights }: CommandOptions): Weights | und
 export function readScoringOption(text: string): Scoring {
   const scoring = text === allOrNothing ? allOrNothing : parseWeights(text);
   if (scoring) return scoring;
-  throw new UsageError(
+  throw new OptionError(
     `\`--scoring\` takes \`${allOrNothing}\` or \`core:edge\`, such as \`3:1\`, with a core weight above 0, not \`${text}\`.`,
   );
 }
@@ -32,12 +32,12 @@ function parseWeights(text: string): Weights | undefined {
 export function readJobs({ jobs }: CommandOptions): number {
   if (jobs === undefined) return availableParallelism();
   if (/^[1-9]\d{0,2}$/.test(jobs)) return Number(jobs);
-  throw new UsageError(`\`--jobs\` takes an integer from 1 to 999, not \`${jobs}\`.`);
+  throw new OptionError(`\`--jobs\` takes an integer from 1 to 999, not \`${jobs}\`.`);
 }
 
 export function readSeparator({ separator: text }: CommandOptions): Separator | undefined {
   if (text === undefined) return undefined;
   const found = Object.entries(separators).find((spellings) => spellings.includes(text));
   if (found) return found[0] as Separator;
-  throw new UsageError(`\`--separator\` takes \`comma\`, \`semicolon\` or \`tab\`, not \`${text}\`.`);
+  throw new OptionError(`\`--separator\` takes \`comma\`, \`semicolon\` or \`tab\`, not \`${text}\`.`);
 }

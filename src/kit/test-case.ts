@@ -1,9 +1,9 @@
-import type { Simulation } from './sim/engine/simulation.ts';
+import type { ClusterSimulation } from './sim/engine/simulation.ts';
 import type { Run } from './sim/run.ts';
 
 /** A simulation, and a function that returns its result so far. */
 export interface ActiveRun {
-  readonly sim: Simulation;
+  readonly sim: ClusterSimulation;
   readonly run: () => Run;
 }
 

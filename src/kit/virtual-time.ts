@@ -1,6 +1,6 @@
 import { settle } from './promises.ts';
 import { showState } from './show.ts';
-import { EventQueue, type Scheduled } from './sim/engine/event-queue.ts';
+import { ClusterEventQueue, type Scheduled } from './sim/engine/event-queue.ts';
 import { inLanguage } from './wording.ts';
 
 /** Virtual time for asynchronous code. Each wait resolves at its scheduled time, and no real time passes. */
@@ -42,7 +42,7 @@ const requireMs = (ms: number): void => {
  * resolve in the order in which they were made.
  */
 export const virtualTime = (start = 0): VirtualTime => {
-  const waiting = new EventQueue<Sleeper>();
+  const waiting = new ClusterEventQueue<Sleeper>();
   let time = start;
   let order = 0;
   showState('clock', () => time);

@@ -6,7 +6,7 @@ export * from './model/kinds.ts';
 export * from './model/setting-values.ts';
 export * from './model/machines.ts';
 export { faultEffects } from './model/fault.ts';
-export { operationSchema, operationObjectiveSchema, type Operation } from './model/operation.ts';
+export { operationSchema, operationObjectiveSchema, type DesignOperation } from './model/operation.ts';
 export type * from './model/findings.ts';
 export type * from './model/call.ts';
 export { checkDesign } from './model/check-design.ts';

@@ -6,7 +6,7 @@ import { publicKata } from '../domain/kata/assignment.ts';
 import { kataSchema, type Kata } from '../domain/kata/kata.ts';
 import type { Part } from '../domain/course/lesson.ts';
 import { orderLessons, type OrderedLesson, type WrittenLesson } from '../domain/course/lesson-order.ts';
-import { resolveTracks, type Track } from '../domain/course/track.ts';
+import { resolveTracks, type CourseTrack } from '../domain/course/track.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { loadChallenges } from './challenges/challenges.ts';
 import { readOutline, readPlan, readTracks } from './course-files.ts';
@@ -32,7 +32,7 @@ export interface Course {
   katas: Kata[];
   /** The easiest first. */
   challenges: ChallengeSummary[];
-  tracks: Track[];
+  tracks: CourseTrack[];
 }
 
 const ownKataFiles = import.meta.glob<unknown>('/katas/*/kata.json', { eager: true, import: 'default' });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import { termId, termSchema, type Term } from '../domain/course/glossary.ts';
+import { termId, termSchema, type GlossaryTerm } from '../domain/course/glossary.ts';
 import { contentDir } from './course-files.ts';
 import { listFolder } from './files/folder.ts';
 import { readDataFile } from './files/data-file.ts';
@@ -14,17 +14,17 @@ import { mergeTerms } from './included/merge-terms.ts';
  * Reads the terms of `content/glossary/` in file order, and then the included ones. Throws one `CourseError` that lists
  * every problem.
  */
-export async function readTerms(dir = join(contentDir, 'glossary')): Promise<Term[]> {
+export async function readTerms(dir = join(contentDir, 'glossary')): Promise<GlossaryTerm[]> {
   const own = await readTermsIn(dir);
   return included().size === 0 ? own : mergeTerms(own, await builtInTerms());
 }
 
 const builtInTerms = once(() => readTermsIn(join(builtInContentDir, 'glossary')));
 
-async function readTermsIn(dir: string): Promise<Term[]> {
+async function readTermsIn(dir: string): Promise<GlossaryTerm[]> {
   const problems: string[] = [];
   const names = (await listFolder(dir))?.files.filter((name) => name.endsWith('.json')) ?? [];
-  const read = names.map(async (name): Promise<Term[]> => {
+  const read = names.map(async (name): Promise<GlossaryTerm[]> => {
     const terms = await readDataFile(
       dir,
       name,

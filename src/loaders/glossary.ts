@@ -1,11 +1,11 @@
-import { checkGlossary, type Term } from '../domain/course/glossary.ts';
+import { checkGlossary, type GlossaryTerm } from '../domain/course/glossary.ts';
 import type { OrderedLesson } from '../domain/course/lesson-order.ts';
 import { cachedInBuild } from './build-cache.ts';
 import { loadCourse } from './course.ts';
 import { readTerms } from './glossary-files.ts';
 
 /** A term and the lesson that teaches it, which may not be written yet, or may have been left out. */
-export interface GlossaryEntry extends Term {
+export interface GlossaryEntry extends GlossaryTerm {
   place: OrderedLesson | undefined;
 }
 

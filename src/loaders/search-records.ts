@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import GithubSlugger from 'github-slugger';
-import type { Term } from '../domain/course/glossary.ts';
+import type { GlossaryTerm } from '../domain/course/glossary.ts';
 import type { SearchRecord } from '../domain/site/search-record.ts';
 import { readSourceFile } from './files/read-source.ts';
 import { loadChallenges, type LoadedChallenge } from './challenges/challenges.ts';
@@ -32,7 +32,7 @@ export async function readSearchRecords(): Promise<SearchRecord[]> {
 /** A lesson also matches the terms that it teaches and the titles of the outline sections that it covers. */
 function lessonRecords(
   { id, data, mdx }: LessonFile,
-  terms: readonly Term[],
+  terms: readonly GlossaryTerm[],
   titles: ReadonlyMap<string, string>,
 ): SearchRecord[] {
   const slugger = new GithubSlugger();
@@ -67,7 +67,7 @@ const challengeRecord = ({ challenge, brief }: LoadedChallenge): SearchRecord =>
   text: [challenge.summary, ...plainSections(brief).map(({ text }) => text)].join(' '),
 });
 
-const termRecord = ({ id, term, aliases, means }: Term): SearchRecord => ({
+const termRecord = ({ id, term, aliases, means }: GlossaryTerm): SearchRecord => ({
   url: `/glossary/#${id}`,
   kind: 'Glossary',
   name: term,

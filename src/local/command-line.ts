@@ -2,7 +2,7 @@
 import { homedir } from 'node:os';
 import { CommanderError, Option, type Command } from 'commander';
 import { CourseError } from '../domain/course-error.ts';
-import { LocalError, UsageError } from './local-error.ts';
+import { LocalError, OptionError } from './local-error.ts';
 import { jsonLine, plain } from './terminal.ts';
 
 export interface OptionSpec {
@@ -97,7 +97,7 @@ async function run<Options extends { json?: boolean }>(
     else if (!result) process.exitCode = 1;
   } catch (error) {
     printError(error, options);
-    process.exitCode = error instanceof UsageError ? 2 : 1;
+    process.exitCode = error instanceof OptionError ? 2 : 1;
   }
 }
 

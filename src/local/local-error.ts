@@ -2,4 +2,4 @@
 export class LocalError extends Error {}
 
 /** An option with an invalid value. The exit code is 2. */
-export class UsageError extends LocalError {}
+export class OptionError extends LocalError {}

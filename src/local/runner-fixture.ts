@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
-import { runCommand, type Outcome } from '../testing/command-line.ts';
+import { runCommand, type CommandOutcome } from '../testing/command-line.ts';
 
 /** The system's `node` if it is Node 20, the oldest that the runner supports. Otherwise the current one. */
 export const plainNode =
@@ -12,5 +12,5 @@ export const plainNode =
   process.execPath;
 
 /** Runs the runner of the folder `dir`, as a learner would, with an empty environment. */
-export const runRunner = (dir: string, ...args: string[]): Promise<Outcome> =>
+export const runRunner = (dir: string, ...args: string[]): Promise<CommandOutcome> =>
   runCommand(plainNode, ['lockstep.mjs', ...args], { cwd: dir, env: {} });

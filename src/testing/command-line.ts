@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../loaders/root.ts';
 
-export interface Outcome {
+export interface CommandOutcome {
   /** -1 if a signal ended the process. */
   code: number;
   out: string;
@@ -16,7 +16,11 @@ interface Options {
 }
 
 /** Runs a program to its end. It resolves whatever the exit code is. */
-export const runCommand = (file: string, args: readonly string[], options: Options = {}): Promise<Outcome> =>
+export const runCommand = (
+  file: string,
+  args: readonly string[],
+  options: Options = {},
+): Promise<CommandOutcome> =>
   new Promise((resolve) => {
     execFile(file, args, { ...options, maxBuffer: Infinity }, (error, out, err) => {
       resolve({ code: error ? Number(error.code ?? -1) : 0, out, err });
@@ -24,5 +28,5 @@ export const runCommand = (file: string, args: readonly string[], options: Optio
   });
 
 /** Runs this checkout's `lockstep`. */
-export const runLockstep = (args: readonly string[], options?: Options): Promise<Outcome> =>
+export const runLockstep = (args: readonly string[], options?: Options): Promise<CommandOutcome> =>
   runCommand(process.execPath, [join(root, 'bin/lockstep.mjs'), ...args], options);

@@ -5,7 +5,7 @@ import { storageProblemOf } from '../storage/storage-problem.ts';
 import type { TabJournal, UnsavedCode } from '../storage/journal.ts';
 import type { Passes } from '../storage/passes.ts';
 import type { Retry } from '../storage/retry.ts';
-import type { Timer } from './timer.ts';
+import type { AutosaveTimer } from './timer.ts';
 import {
   edit,
   markErased,
@@ -15,25 +15,25 @@ import {
   recordOf,
   markSaved,
   takeTheirs,
-  type Session,
+  type AutosaveSession,
 } from './session.ts';
 import type { SnapshotReason } from '../storage/snapshot-reasons.ts';
 
 interface AutosaveOptions {
   store: WorkspaceStore;
   journal: TabJournal<UnsavedCode>;
-  timer: Timer;
+  timer: AutosaveTimer;
   retry: Retry;
   now: () => number;
   /** Tells the other tabs that newer code is stored. */
   notifyTabs: () => void;
   /** Called with each new state. `adopted` is true when the editor must load `session.files`. */
-  onState: (session: Session, adopted: boolean) => void;
+  onState: (session: AutosaveSession, adopted: boolean) => void;
 }
 
 /** Saves each edit and merges what other tabs save. One version never silently overwrites another. */
 export interface Autosave {
-  readonly session: Session;
+  readonly session: AutosaveSession;
   edit(path: string, text: string): void;
   /** Sets the files after some were added, renamed or removed. */
   setFiles(files: Files): void;
@@ -53,13 +53,13 @@ export interface Autosave {
 }
 
 export function createAutosave(
-  initial: Session,
+  initial: AutosaveSession,
   { store, journal, timer, retry, now, notifyTabs, onState }: AutosaveOptions,
 ): Autosave {
   let session = initial;
   let saving: Promise<void> | undefined;
 
-  const setSession = (next: Session, adopted = false) => {
+  const setSession = (next: AutosaveSession, adopted = false) => {
     session = next;
     onState(session, adopted);
   };

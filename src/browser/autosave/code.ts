@@ -4,7 +4,7 @@ import { filesWithoutBom } from '../editor-text.ts';
 import { codeJournal } from '../storage/journal.ts';
 import { retryLater } from '../storage/retry.ts';
 import { createAutosave, type Autosave } from './autosave.ts';
-import { createSession, recordOf, recover, isDirty, type Session } from './session.ts';
+import { createSession, recordOf, recover, isDirty, type AutosaveSession } from './session.ts';
 import { throttleTimer } from './timer.ts';
 import type { RetryingStore } from '../storage/database/retrying-store.ts';
 import type { WorkspaceStore } from '../storage/database/store.ts';
@@ -17,7 +17,7 @@ const saveDelayMs = 250;
 
 /** The learner's code in this tab. */
 export interface CodeState {
-  session: ReadonlySignal<Session>;
+  session: ReadonlySignal<AutosaveSession>;
   /** The files that the editor must load. It changes only when something other than the editor changes them. */
   adopted: ReadonlySignal<Files>;
   autosave: Autosave;

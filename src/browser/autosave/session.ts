@@ -7,7 +7,7 @@ import type { UnsavedCode } from '../storage/journal.ts';
  * One tab's view of a learner's code. `files` is what the editor shows. `saved` is what is stored at `revision`; at
  * revision 0 nothing is stored, and `saved` is the starter.
  */
-export interface Session {
+export interface AutosaveSession {
   slug: string;
   files: Files;
   saved: Files;
@@ -37,7 +37,7 @@ export function createSession(
   record: WorkspaceRecord | undefined,
   initialFiles: Files,
   kataVersion: number,
-): Session {
+): AutosaveSession {
   if (!record)
     return {
       slug,
@@ -59,18 +59,18 @@ export function createSession(
 }
 
 /** Whether there are unsaved changes. */
-export const isDirty = (session: Session): boolean =>
+export const isDirty = (session: AutosaveSession): boolean =>
   !sameFiles(session.files, session.saved) || session.kataVersion !== session.savedVersion;
 
 /** Editing after an erasure means that the learner wants the code to be saved again. */
-export const edit = (session: Session, files: Files): Session => ({
+export const edit = (session: AutosaveSession, files: Files): AutosaveSession => ({
   ...session,
   files,
   storageProblem: session.storageProblem === 'erased' ? undefined : session.storageProblem,
 });
 
 /** The record that saving this session writes. */
-export const recordOf = (session: Session, now: number): WorkspaceRecord => ({
+export const recordOf = (session: AutosaveSession, now: number): WorkspaceRecord => ({
   slug: session.slug,
   files: session.files,
   kataVersion: session.kataVersion,
@@ -79,7 +79,7 @@ export const recordOf = (session: Session, now: number): WorkspaceRecord => ({
 });
 
 /** Edits made while `record` was being stored remain unsaved. */
-export const markSaved = (session: Session, record: WorkspaceRecord): Session => ({
+export const markSaved = (session: AutosaveSession, record: WorkspaceRecord): AutosaveSession => ({
   ...session,
   saved: record.files,
   revision: record.revision,
@@ -88,7 +88,7 @@ export const markSaved = (session: Session, record: WorkspaceRecord): Session =>
 });
 
 /** Storage was erased, but this tab still shows the code. */
-export const markErased = (session: Session): Session => ({
+export const markErased = (session: AutosaveSession): AutosaveSession => ({
   ...session,
   saved: {},
   revision: 0,
@@ -100,7 +100,7 @@ export const markErased = (session: Session): Session => ({
  * Applies a record that another tab stored. A session without edits adopts it. A session continues on top of it if
  * the code is the same, or if the other tab did not change the code. Anything else is a conflict.
  */
-export function merge(session: Session, theirs: WorkspaceRecord): Session {
+export function merge(session: AutosaveSession, theirs: WorkspaceRecord): AutosaveSession {
   if (theirs.revision <= session.revision) return session;
   const textUnchanged = sameFiles(theirs.files, session.saved);
   const onTheirs = { ...markSaved(session, theirs), conflict: undefined };
@@ -110,11 +110,11 @@ export function merge(session: Session, theirs: WorkspaceRecord): Session {
 }
 
 /** Resolves a conflict in favour of this tab's code. */
-export const keepMine = (session: Session): Session =>
+export const keepMine = (session: AutosaveSession): AutosaveSession =>
   session.conflict ? { ...markSaved(session, session.conflict), conflict: undefined } : session;
 
 /** Resolves a conflict in favour of the other tab's code. */
-export const takeTheirs = (session: Session): Session =>
+export const takeTheirs = (session: AutosaveSession): AutosaveSession =>
   session.conflict ? { ...keepMine(session), files: session.conflict.files } : session;
 
 /**
@@ -122,9 +122,9 @@ export const takeTheirs = (session: Session): Session =>
  * storage cannot be read, becomes the session's code. The others are returned in `snapshots`, for the history.
  */
 export function recover(
-  session: Session,
+  session: AutosaveSession,
   unsaved: readonly UnsavedCode[],
-): { session: Session; snapshots: UnsavedCode[] } {
+): { session: AutosaveSession; snapshots: UnsavedCode[] } {
   const changed = unsaved.filter(({ files }) => !sameFiles(files, session.saved));
   // If the database was lost, the journal is all that is left.
   const next =

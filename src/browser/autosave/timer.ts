@@ -1,11 +1,11 @@
 /** Runs `work` once, a fixed time after the first `start`. Further starts before then have no effect. */
-export interface Timer {
+export interface AutosaveTimer {
   start(work: () => void): void;
   cancel(): void;
 }
 
 /** It throttles rather than debounces, so that continuous typing is still saved every `delayMs`. */
-export function throttleTimer(delayMs: number): Timer {
+export function throttleTimer(delayMs: number): AutosaveTimer {
   let pending: ReturnType<typeof setTimeout> | undefined;
   return {
     start(work) {

@@ -14,7 +14,7 @@ interface JournalEntry {
   text: string;
 }
 
-export interface Journal {
+export interface StorageJournal {
   /** Null if there is no such entry; undefined if storage is blocked. */
   read(id: string): string | null | undefined;
   entries(): JournalEntry[];
@@ -23,9 +23,9 @@ export interface Journal {
   remove(id: string): void;
 }
 
-export function openJournal(storage: KeyValueStorage, name: JournalName): Journal {
+export function openJournal(storage: KeyValueStorage, name: JournalName): StorageJournal {
   const prefix = portableKey(name, '');
-  const read: Journal['read'] = (id) => tryStorage(() => storage.getItem(prefix + id));
+  const read: StorageJournal['read'] = (id) => tryStorage(() => storage.getItem(prefix + id));
   return {
     read,
     entries: () =>
@@ -42,7 +42,7 @@ export function openJournal(storage: KeyValueStorage, name: JournalName): Journa
 }
 
 /** A journal that lasts as long as the page, for a browser that blocks all storage. */
-export function memoryJournal(): Journal {
+export function memoryJournal(): StorageJournal {
   const texts = new Map<string, string>();
   return {
     read: (id) => texts.get(id) ?? null,
@@ -73,7 +73,7 @@ const thisTab = Math.random().toString(36).slice(2);
 
 /** The entries' IDs are `idPrefix` followed by a tab's ID. */
 export function tabJournal<T extends object>(
-  journal: Journal,
+  journal: StorageJournal,
   idPrefix = '',
   tab: string = thisTab,
 ): TabJournal<T> {

@@ -7,7 +7,7 @@ import {
   emptyResults,
   sameFiles,
   type WorkRecords,
-  type Snapshot,
+  type WorkspaceSnapshot,
   type WorkspaceRecord,
 } from './records.ts';
 
@@ -45,7 +45,7 @@ export function mergeRecords(current: WorkRecords, incoming: WorkRecords): WorkR
   };
 }
 
-const snapshotOf = ({ slug, files, kataVersion, updatedAt }: WorkspaceRecord): Snapshot => ({
+const snapshotOf = ({ slug, files, kataVersion, updatedAt }: WorkspaceRecord): WorkspaceSnapshot => ({
   slug,
   files,
   kataVersion,
@@ -56,7 +56,7 @@ const snapshotOf = ({ slug, files, kataVersion, updatedAt }: WorkspaceRecord): S
 /** Adds the designs that `record` lacks. A different version of a design that it has is added under a new ID. */
 function withDesigns(
   record: WorkspaceRecord | undefined,
-  { files, kataVersion, at }: Snapshot,
+  { files, kataVersion, at }: WorkspaceSnapshot,
 ): WorkspaceRecord {
   if (!record) return { slug: designsSlug, files, kataVersion, revision: 1, updatedAt: at };
   const added: Files = Object.fromEntries(
@@ -74,8 +74,8 @@ function withDesigns(
 }
 
 /** Removes duplicates and store-assigned IDs, and sorts oldest first. */
-function uniqueSnapshots(snapshots: readonly Snapshot[]): Snapshot[] {
-  const unique = new Map<string, Snapshot>();
+function uniqueSnapshots(snapshots: readonly WorkspaceSnapshot[]): WorkspaceSnapshot[] {
+  const unique = new Map<string, WorkspaceSnapshot>();
   for (const snapshot of snapshots) {
     const key = `${snapshot.slug} ${snapshot.at} ${snapshot.reason} ${fingerprint(snapshot.files)}`;
     const merged = { ...unique.get(key), ...snapshot };

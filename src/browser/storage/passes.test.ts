@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parseExport, serializeExport } from './export/export-file.ts';
 import { mergeRecords } from './merge.ts';
 import { corePasses, kataProgress } from './passes.ts';
-import { emptyResults, withPassedStages, type ExportData, type Snapshot } from './records.ts';
+import { emptyResults, withPassedStages, type ExportData, type WorkspaceSnapshot } from './records.ts';
 
 it.each([
   [{ passed: [] }, { passed: 0, solved: false, hardened: false }],
@@ -52,7 +52,7 @@ it('exports core passes and merges them with a released export, without making t
 });
 
 it('replaces both kinds of pass when the same files are graded again', () => {
-  const snapshot: Snapshot = { slug: 'queue', files: {}, kataVersion: 1, at: 0, reason: 'submit' };
+  const snapshot: WorkspaceSnapshot = { slug: 'queue', files: {}, kataVersion: 1, at: 0, reason: 'submit' };
   const graded = withPassedStages(snapshot, { ...snapshot, passed: [], corePassed: ['a'] });
   expect(corePasses(graded)).toEqual(['a']);
   expect(corePasses(withPassedStages(graded, snapshot))).toEqual(['a']);

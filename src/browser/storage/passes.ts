@@ -1,7 +1,7 @@
-import type { ResultsRecord, Snapshot } from './records.ts';
+import type { ResultsRecord, WorkspaceSnapshot } from './records.ts';
 
 /** The passes in a kata's results or in a snapshot: stages that passed all tests, and stages that passed their core. */
-export type Passes = Pick<Snapshot, 'passed' | 'corePassed'> & Pick<ResultsRecord, 'passedLocally'>;
+export type Passes = Pick<WorkspaceSnapshot, 'passed' | 'corePassed'> & Pick<ResultsRecord, 'passedLocally'>;
 
 /** The stages whose core tests passed. A full pass counts, because a record may have no `corePassed`. */
 export const corePasses = ({ passed = [], corePassed = [], passedLocally = [] }: Passes): string[] => [

@@ -14,11 +14,11 @@ import type {
 // The schemas define both the stored and the exported records. Importing only their types keeps Zod out of the
 // page's scripts.
 export type WorkspaceRecord = z.infer<typeof workspaceSchema>;
-export type Verdict = z.infer<typeof verdictSchema>;
+export type KataVerdict = z.infer<typeof verdictSchema>;
 export type DesignVerdict = z.infer<typeof designVerdictSchema>;
 export type GivenAnswer = z.infer<typeof givenAnswerSchema>;
 export type ResultsRecord = z.infer<typeof resultsSchema>;
-export type Snapshot = z.infer<typeof snapshotSchema>;
+export type WorkspaceSnapshot = z.infer<typeof snapshotSchema>;
 export type WorkRecords = z.infer<typeof workRecordsSchema>;
 export type ExportData = z.infer<typeof exportSchema>;
 
@@ -28,8 +28,10 @@ export const designsSlug = 'lab/designs';
 export const emptyResults = (slug: string): ResultsRecord => ({ slug, passed: [], hints: {} });
 
 /** Copies the passed stages, if they are known, from a later snapshot of the same files. */
-export const withPassedStages = (snapshot: Snapshot, { passed, corePassed = [] }: Snapshot): Snapshot =>
-  passed ? { ...snapshot, passed, corePassed } : snapshot;
+export const withPassedStages = (
+  snapshot: WorkspaceSnapshot,
+  { passed, corePassed = [] }: WorkspaceSnapshot,
+): WorkspaceSnapshot => (passed ? { ...snapshot, passed, corePassed } : snapshot);
 
 export function sameFiles(one: Files, other: Files): boolean {
   const paths = Object.keys(one);

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Impostor, Reference } from '../../lab/challenge/schema.ts';
+import type { ChallengeImpostor, Reference } from '../../lab/challenge/schema.ts';
 import { measureRun, type Measurement, type RunConfig } from '../../lab/engine/measure.ts';
 import { copyExample, loadExample } from '../../loaders/challenges/challenge-fixture.ts';
 import { loadChallenge, type LoadedChallenge } from '../../loaders/challenges/challenges.ts';
@@ -11,7 +11,7 @@ import { checkVariants } from './check-variants.ts';
 const example = await loadExample();
 const { challenge, scenarios } = example;
 const [first, second] = example.references as [Reference, Reference];
-const [impostor] = example.impostors as [Impostor];
+const [impostor] = example.impostors as [ChallengeImpostor];
 
 const results = new Map<string, Measurement>();
 function simulate(run: RunConfig): Promise<Measurement> {

@@ -5,12 +5,12 @@ import {
   judge,
   judgeScenario,
   normalScenario,
-  type RunOptions,
+  type ScenarioRunOptions,
   type ScenarioVerdict,
   type Simulate,
 } from '../../lab/challenge/judge.ts';
 import { buyMore } from '../../lab/challenge/moves.ts';
-import type { Challenge, Impostor, Parts, Reference, Scenario } from '../../lab/challenge/schema.ts';
+import type { Challenge, ChallengeImpostor, Parts, Reference, Scenario } from '../../lab/challenge/schema.ts';
 import type { Design } from '../../lab/model/design.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import type { CheckResult } from '../check-results.ts';
@@ -91,7 +91,7 @@ function designOf({ challenge }: Proof, parts: Parts): Design {
   return design;
 }
 
-const run = (proof: Proof, parts: Parts, scenario: Scenario, options?: RunOptions) =>
+const run = (proof: Proof, parts: Parts, scenario: Scenario, options?: ScenarioRunOptions) =>
   judgeScenario(proof.challenge, designOf(proof, parts), scenario, proof.simulate, options);
 
 const describeMiss = ({ id, missed }: ScenarioVerdict): string => `\`${id}\`: ${missed.join(' ')}`;
@@ -203,7 +203,7 @@ async function checkBuyMore(proof: Proof): Promise<CheckResult> {
 
 async function checkImpostor(
   proof: Proof,
-  { name, parts, belief, scenario: id, rule, handlers }: Impostor,
+  { name, parts, belief, scenario: id, rule, handlers }: ChallengeImpostor,
 ): Promise<CheckResult> {
   const { challenge, scenarios, quick } = proof;
   const check = (...problems: string[]): CheckResult => ({

@@ -7,7 +7,7 @@ import { collectProblems } from '../../loaders/problems.ts';
 import { checkChoice, checkQuestion } from '../../loaders/lessons/quiz.ts';
 import { pageKata, providePageKata } from '../../components/kata/page-kata.ts';
 import { CourseError } from '../../domain/course-error.ts';
-import { requireTerm, type Term } from '../../domain/course/glossary.ts';
+import { requireTerm, type GlossaryTerm } from '../../domain/course/glossary.ts';
 import { requireKata, type Kata } from '../../domain/kata/kata.ts';
 import type { DesignFile } from '../../lab/model/design.ts';
 import { freeNames } from './free-names.ts';
@@ -19,7 +19,7 @@ import type { CourseText } from './texts.ts';
  * checked.
  */
 export interface CourseReferences {
-  terms?: readonly Term[] | undefined;
+  terms?: readonly GlossaryTerm[] | undefined;
   katas?: readonly Kata[] | undefined;
   designs?: ReadonlyMap<string, DesignFile> | undefined;
 }

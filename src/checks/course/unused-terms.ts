@@ -1,8 +1,8 @@
-import type { Term } from '../../domain/course/glossary.ts';
+import type { GlossaryTerm } from '../../domain/course/glossary.ts';
 import type { CourseText } from './texts.ts';
 
 /** Finds the course's own glossary terms that no text uses, under any alias. */
-export function unusedTerms(terms: readonly Term[], texts: readonly CourseText[]): string[] {
+export function unusedTerms(terms: readonly GlossaryTerm[], texts: readonly CourseText[]): string[] {
   const allText = normalise(texts.map(({ mdx }) => mdx).join('\n'));
   return terms
     .filter(({ isIncluded, replaces = [] }) => !isIncluded && replaces.length === 0)

@@ -13,7 +13,7 @@ import { checkImpostor } from './rules/check-impostor.ts';
 import { reportLaterStages } from './report-later-stages.ts';
 import { checkRecorded } from './rules/check-recorded.ts';
 import { checkSamples, checkSolution, checkStarter } from './rules/check-reports.ts';
-import type { Grader, Trial } from './trials.ts';
+import type { Grader, KataTrial } from './trials.ts';
 
 /** Proves a kata's Python in the sandbox, as its TypeScript is proven: by the starter, the solution and impostors. */
 export async function checkPython(
@@ -50,7 +50,7 @@ export async function checkPython(
     ({ shuffleSeed }) => shuffleSeed === undefined,
   );
   const trials = await Promise.all(
-    runs.map(async (run): Promise<Trial> => {
+    runs.map(async (run): Promise<KataTrial> => {
       const isOwn = run.suites === 'samples';
       const request = {
         files: { ...filesOf(run.subject), ...(isOwn && samples) },
@@ -65,7 +65,7 @@ export async function checkPython(
       };
     }),
   );
-  const of = (subject: string, suites = 'hidden'): Trial[] =>
+  const of = (subject: string, suites = 'hidden'): KataTrial[] =>
     trials.filter(({ run }) => run.subject === subject && run.suites === suites);
   record('Python: the starter fails every stage', checkStarter(stages, of('starter')));
   record('Python: the solution passes every stage', checkSolution(of('solution')));
@@ -77,7 +77,7 @@ export async function checkPython(
   for (const impostor of impostors)
     record(
       `Python: impostor \`${impostor.name}\` is caught by \`${impostor.test}\``,
-      checkImpostor(impostor, (of('solution')[0] as Trial).report, of(`impostors/${impostor.name}`)),
+      checkImpostor(impostor, (of('solution')[0] as KataTrial).report, of(`impostors/${impostor.name}`)),
       impostor.belief,
     );
   const impostorTrials = impostors.flatMap(({ name }) => of(`impostors/${name}`));

@@ -28,7 +28,7 @@ import { codeLines, findLeaks, visibleOutput } from './rules/leaks.ts';
 import { buildCatchTable, type CatchTableRow } from './catch-table.ts';
 import { checkDeterminism } from './rules/determinism.ts';
 import type { Depth } from './plan.ts';
-import type { Trial, TrialsOf } from './trials.ts';
+import type { KataTrial, TrialsOf } from './trials.ts';
 
 /**
  * Checks a kata's trials as they finish. Returns the catch table, which only a full check can fill.
@@ -53,7 +53,7 @@ export async function checkTrials(
       'the samples pass on the solution, and at least one fails on the starter',
       checkSamples(samples, starterSamples),
     );
-  const solutionReport = (solution[0] as Trial).report;
+  const solutionReport = (solution[0] as KataTrial).report;
   record('every test has a unique title', checkTitles(testsIn(solutionReport)));
   if (kata.coreSolution || testsIn(solutionReport).some(({ edge }) => edge)) {
     const [core] = await trialsOf('core-solution');
@@ -67,7 +67,7 @@ export async function checkTrials(
     record('every rule is tested, with every feature that could break it', problems);
   }
 
-  const impostors = new Map<string, Trial[]>();
+  const impostors = new Map<string, KataTrial[]>();
   for (const impostor of kata.impostors) {
     const trials = await trialsOf(`impostors/${impostor.name}`);
     impostors.set(impostor.name, trials);
@@ -82,7 +82,7 @@ export async function checkTrials(
   const subjects = [starter, solution, ...impostors.values()];
   record('verdicts are the same in every run and test order', subjects.flatMap(checkDeterminism));
   const impostorReports = new Map(
-    [...impostors].map(([name, trials]) => [name, (trials[0] as Trial).report] as const),
+    [...impostors].map(([name, trials]) => [name, (trials[0] as KataTrial).report] as const),
   );
   const lateDetections = kata.impostors.flatMap((impostor) =>
     checkDetectionRate(impostor, impostorReports.get(impostor.name) as Report),
@@ -90,7 +90,8 @@ export async function checkTrials(
   if (depth === 'full')
     record('random tests catch impostors within the first third of their runs', lateDetections);
   const explanationCheck = 'every failure says what was done and why it matters';
-  if (kata.kata.draft) remind(explanationCheck, checkExplanations('starter', (starter[0] as Trial).report));
+  if (kata.kata.draft)
+    remind(explanationCheck, checkExplanations('starter', (starter[0] as KataTrial).report));
   else record(explanationCheck, checkAllExplanations(impostorReports));
   const vague = kata.impostors.flatMap((impostor) =>
     checkHeadline(impostor, impostorReports.get(impostor.name) as Report),

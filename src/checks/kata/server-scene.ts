@@ -2,12 +2,12 @@
 import type { PreparedRequest } from '../../domain/http.ts';
 import { placeholdersOf, fillPlaceholders, readJsonField } from '../../domain/kata/requests-file.ts';
 
-export interface Handler {
+export interface FetchHandler {
   fetch(request: Request): unknown;
 }
 
 /** The status of the response, or the reason why there is no response. */
-export interface RequestResult {
+export interface SceneRequestResult {
   title: string;
   status?: number;
   problem?: string;
@@ -15,14 +15,14 @@ export interface RequestResult {
 
 /** Sends the requests in order, filling placeholders from earlier responses. */
 export async function sendRequests(
-  handler: Handler,
+  handler: FetchHandler,
   requests: PreparedRequest[],
   baseUrl: string,
-): Promise<RequestResult[]> {
+): Promise<SceneRequestResult[]> {
   const bodies: string[] = [];
   const valueOf = (name: string) =>
     bodies.map((body) => readJsonField(body, name)).find((value) => value !== undefined);
-  const results: RequestResult[] = [];
+  const results: SceneRequestResult[] = [];
   for (const prepared of requests) {
     const { title, target, method, headers, body } = fillPlaceholders(prepared, valueOf);
     const [blank] = placeholdersOf({ target, method, headers, body });

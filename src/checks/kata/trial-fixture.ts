@@ -1,6 +1,6 @@
 import type { ConsoleLine, Failure, Report, StageReport, TestReport } from '../../domain/report.ts';
 import type { PlannedRun } from './plan.ts';
-import type { Trial } from './trials.ts';
+import type { KataTrial } from './trials.ts';
 
 /** A fully explained failure, with overrides. */
 export const failure = (change: Partial<Failure> = {}): Failure => ({
@@ -47,7 +47,7 @@ export function trial(
   stages: StageReport[],
   run: Partial<PlannedRun> = {},
   change: Partial<Report> = {},
-): Trial {
+): KataTrial {
   const ids = stages.map(({ id }) => id);
   return {
     run: { subject: 'starter', suites: 'hidden', stages: ids, ...run },

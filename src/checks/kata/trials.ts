@@ -7,13 +7,13 @@ import type { StageSuite } from '../../grading/core/runtime.ts';
 import { planRuns, type Depth, type PlannedRun } from './plan.ts';
 
 /** A planned run and its report. */
-export interface Trial {
+export interface KataTrial {
   run: PlannedRun;
   report: Report;
 }
 
 /** Waits for the trials of one subject, in the order of the plan. */
-export type TrialsOf = (subject: string, suites?: PlannedRun['suites']) => Promise<Trial[]>;
+export type TrialsOf = (subject: string, suites?: PlannedRun['suites']) => Promise<KataTrial[]>;
 
 /** Grades a request, or recalls its report. */
 export type Grader = (request: GradeRequest) => Promise<Report>;
@@ -22,7 +22,7 @@ export type Grader = (request: GradeRequest) => Promise<Report>;
  * The starter and the solution each get a `fresh` engine, as a learner's code does. The many impostors reuse
  * `shared` ones.
  */
-export interface Graders {
+export interface TrialGraders {
   fresh: Grader;
   shared: Grader;
 }
@@ -31,7 +31,7 @@ export interface Graders {
 export function startTrials(
   kata: LoadedKata,
   hidden: StageSuite[],
-  { fresh, shared }: Graders,
+  { fresh, shared }: TrialGraders,
   depth: Depth,
 ): TrialsOf {
   const { stages, limits } = kata.kata;

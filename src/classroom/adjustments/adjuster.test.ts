@@ -5,7 +5,7 @@ import { parseRoster } from '../students/read-roster.ts';
 import type { Roster } from '../students/roster.ts';
 import { readAdjustments } from './adjustments.ts';
 import { applyAdjustments, classRowsOf } from './apply-adjustments.ts';
-import { covers, parseScope, type Scope } from './scope.ts';
+import { covers, parseScope, type AdjustmentScope } from './scope.ts';
 
 const rosterOf = (...lines: string[]): Roster => parseRoster(Buffer.from(lines.join('\n')));
 
@@ -128,7 +128,7 @@ it.each([
   ['12:00Z', '2026-10-01T18:00:00', 'unknown'],
   ['12:00', '11/10/2026 18:00', 'unknown'],
 ])('compares the deadline %s with %s', (time, submittedAt, expected) => {
-  const coverage = covers(parseScope(`*after 2026-10-01 ${time}`) as Scope, { submittedAt });
+  const coverage = covers(parseScope(`*after 2026-10-01 ${time}`) as AdjustmentScope, { submittedAt });
   expect(typeof coverage === 'boolean' ? coverage : 'unknown').toBe(expected);
 });
 

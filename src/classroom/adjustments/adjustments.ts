@@ -5,15 +5,15 @@ import { challengeId } from '../../domain/course/challenge.ts';
 import { decodeText } from '../../domain/decode-text.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { checkTable, readTableFile } from '../read-table.ts';
-import { toCsv, type Cell, type Separator } from '../reports/csv.ts';
+import { toCsv, type CsvCell, type Separator } from '../reports/csv.ts';
 import { clean, parseTable } from '../students/read-roster.ts';
-import { parseScope, type Scope } from './scope.ts';
+import { parseScope, type AdjustmentScope } from './scope.ts';
 
 /** The instructor's correction: `points` replaces the kata's points, and `change` is added to them. */
 export interface Adjustment {
   student: string;
   /** Set if `student` stands for the whole class or its late work. */
-  scope: Scope | undefined;
+  scope: AdjustmentScope | undefined;
   kata: string;
   points: number | undefined;
   change: number | undefined;
@@ -96,8 +96,8 @@ function parseAmount(text: string): { number: number; isPercentage: boolean } {
   return { number: digits === '' ? NaN : Number(digits), isPercentage: text.endsWith('%') };
 }
 
-export function cellsOf({ student, kata, points, change, isPercentage, reason }: Adjustment): Cell[] {
-  const toCell = (amount: number | undefined): Cell => {
+export function cellsOf({ student, kata, points, change, isPercentage, reason }: Adjustment): CsvCell[] {
+  const toCell = (amount: number | undefined): CsvCell => {
     if (amount === undefined) return null;
     return isPercentage ? `${String(amount)}%` : amount;
   };

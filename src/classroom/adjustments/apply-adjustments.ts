@@ -12,9 +12,9 @@ import {
   type Adjustment,
 } from './adjustments.ts';
 import type { Predates } from './overrides.ts';
-import { covers, type Scope } from './scope.ts';
+import { covers, type AdjustmentScope } from './scope.ts';
 
-export type ClassRow = Adjustment & { scope: Scope };
+export type ClassRow = Adjustment & { scope: AdjustmentScope };
 
 /** What decides one student's grade for one exercise. */
 export interface GradeInputs {

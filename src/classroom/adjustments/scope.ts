@@ -1,7 +1,7 @@
-import type { Attempt } from '../students/student.ts';
+import type { LmsAttempt } from '../students/student.ts';
 
 /** The work that a class-wide adjustment is for. `deadline` is in ISO 8601, with or without a time zone. */
-export type Scope = { kind: 'all' } | { kind: 'late' } | { kind: 'after'; deadline: string };
+export type AdjustmentScope = { kind: 'all' } | { kind: 'late' } | { kind: 'after'; deadline: string };
 
 const afterPattern = /^AFTER (\d{4}-\d\d-\d\d)[ T](\d\d:\d\d)(:\d\d)? ?(Z|[+-]\d\d:\d\d)?$/;
 
@@ -9,7 +9,7 @@ const afterPattern = /^AFTER (\d{4}-\d\d-\d\d)[ T](\d\d:\d\d)(:\d\d)? ?(Z|[+-]\d
  * Reads `*`, `*late` or `*after 2026-10-01 23:59`. Any other text names a student or a team, even `late` or `all`. A
  * spreadsheet leaves a cell that starts with `*` as it is. Throws if the deadline is not valid.
  */
-export function parseScope(text: string): Scope | undefined {
+export function parseScope(text: string): AdjustmentScope | undefined {
   if (!text.startsWith('*')) return undefined;
   const words = text.slice(1).trim().toUpperCase();
   if (words === '') return { kind: 'all' };
@@ -33,8 +33,8 @@ function toTime(time: string): number {
 
 /** Whether an attempt is within the scope, or else why that is unknown. */
 export function covers(
-  scope: Scope,
-  { late, submittedAt = '' }: Attempt = {},
+  scope: AdjustmentScope,
+  { late, submittedAt = '' }: LmsAttempt = {},
 ): boolean | { unknown: string } {
   if (scope.kind === 'all') return true;
   if (scope.kind === 'late') return late ?? { unknown: 'their work is marked neither late nor on time' };

@@ -14,7 +14,7 @@ import { tinyKata, tinyPythonKata, writeFiles } from '../../loaders/katas/kata-f
 import { loadKata } from '../../loaders/katas/katas.ts';
 import { onlyDown, tinyAssignment } from '../assignment-fixture.ts';
 import { code, handIn, writeContents } from '../class-fixture.ts';
-import type { Contents } from '../class-fixture.ts';
+import type { FileContents } from '../class-fixture.ts';
 import { classroomWorkflow } from './classroom-workflow.ts';
 import type { GradescopeResults } from './gradescope-results.ts';
 import { gradescopeZip } from './gradescope-zip.ts';
@@ -27,7 +27,7 @@ await writeFiles(join(temp, 'plain/tiny'), tinyKata);
 const run = promisify(execFile);
 
 /** Sets an autograder up in Gradescope's layout, and returns a function that submits files to it. */
-async function install(zip: Uint8Array): Promise<(files: Contents) => Promise<GradescopeResults>> {
+async function install(zip: Uint8Array): Promise<(files: FileContents) => Promise<GradescopeResults>> {
   const root = await mkdtemp(join(temp, 'autograder-'));
   await writeContents(join(root, 'source'), unzipSync(zip));
   await copyFile(join(root, 'source/run_autograder'), join(root, 'run_autograder'));

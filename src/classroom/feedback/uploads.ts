@@ -7,7 +7,7 @@ import { feedbackPage } from './feedback-page.ts';
 import { feedbackText } from './feedback-text.ts';
 
 /** A student's feedback on one kata. `shared` is without adjustments, for a file that their whole team receives. */
-export interface Part {
+export interface FeedbackPart {
   entry: LedgerEntry;
   own: Feedback;
   shared: Feedback;
@@ -24,8 +24,8 @@ export const uploadUses = {
 type Uploads = Record<keyof typeof uploadUses, { name: string; text: string } | undefined>;
 
 /** One student's file for each kind of zip, or undefined where the LMS could not deliver one. */
-export function uploadsOf(parts: readonly Part[], css: string, roster?: Roster): Uploads {
-  const { entry } = parts.find((part) => part.entry.returnTo) ?? (parts[0] as Part);
+export function uploadsOf(parts: readonly FeedbackPart[], css: string, roster?: Roster): Uploads {
+  const { entry } = parts.find((part) => part.entry.returnTo) ?? (parts[0] as FeedbackPart);
   const { submission, team, returnTo } = entry;
   const own = parts.map((part) => part.own);
   const shared = parts.filter((part) => part.entry.team === team).map((part) => part.shared);

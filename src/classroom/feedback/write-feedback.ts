@@ -10,7 +10,7 @@ import { sortStandings, type Standing } from '../reports/standing.ts';
 import { formatPaths } from '../submissions/submission.ts';
 import { toFeedback } from './feedback.ts';
 import { feedbackPage } from './feedback-page.ts';
-import { uploadsOf, uploadUses, type Part } from './uploads.ts';
+import { uploadsOf, uploadUses, type FeedbackPart } from './uploads.ts';
 
 interface FeedbackWriter {
   /** One student's entries of an assignment must be added one after another. */
@@ -40,7 +40,7 @@ export async function openFeedback(
   const withoutPage: Standing[] = [];
   const addToZips = (
     ending: string,
-    parts: readonly Part[],
+    parts: readonly FeedbackPart[],
     standing: Standing,
     { settings }: Assignment,
   ): void => {
@@ -58,7 +58,7 @@ export async function openFeedback(
       }
     }
   };
-  let current: { standing: Standing; assignment: Assignment; parts: Part[] } | undefined;
+  let current: { standing: Standing; assignment: Assignment; parts: FeedbackPart[] } | undefined;
   const flush = async (): Promise<void> => {
     if (!current) return;
     const { standing, assignment, parts } = current;

@@ -3,7 +3,7 @@ import { forEachLimit } from '../../domain/for-each-limit.ts';
 /**
  * Runs one task. Resolves to `false` to postpone it, which it should do only while `othersWaiting` is true.
  */
-export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<boolean>;
+export type PoolWork<Task> = (task: Task, othersWaiting: () => boolean) => Promise<boolean>;
 
 /**
  * Runs all tasks with the given concurrency. Postponed tasks run again after all the others, with as much
@@ -12,7 +12,7 @@ export type Work<Task> = (task: Task, othersWaiting: () => boolean) => Promise<b
 export async function runInPool<Task>(
   tasks: AsyncIterable<Task>,
   concurrency: number,
-  work: Work<Task>,
+  work: PoolWork<Task>,
 ): Promise<void> {
   const postponed: Task[] = [];
   let isDrained = false;

@@ -1,11 +1,11 @@
 import type { Exercise } from '../exercise.ts';
 import { roundPoints } from '../../domain/scoring/points.ts';
-import type { Cell } from '../reports/csv.ts';
+import type { CsvCell } from '../reports/csv.ts';
 import type { Standing } from '../reports/standing.ts';
 
 /** The table that an LMS imports, or no `rows` if there can be none. `remarks` are sentences for the instructor. */
 export interface ImportFile {
-  rows?: Cell[][];
+  rows?: CsvCell[][];
   /** The number of students that it grades. */
   count?: number;
   remarks: string[];

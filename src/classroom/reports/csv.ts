@@ -1,6 +1,6 @@
 import type { Standing } from './standing.ts';
 
-export type Cell = string | number | null;
+export type CsvCell = string | number | null;
 
 export const separators = { comma: ',', semicolon: ';', tab: '\t' } as const;
 export type Separator = keyof typeof separators;
@@ -10,9 +10,9 @@ export type Separator = keyof typeof separators;
  * for UTF-8, and expects semicolons where the decimal mark is a comma. No cell becomes a formula,
  * whatever name a learner enters (https://owasp.org/www-community/attacks/CSV_Injection).
  */
-export function toCsv(rows: readonly (readonly Cell[])[], separator = localSeparator()): string {
+export function toCsv(rows: readonly (readonly CsvCell[])[], separator = localSeparator()): string {
   const decimal = separator === 'semicolon' ? ',' : '.';
-  const cell = (value: Cell): string =>
+  const cell = (value: CsvCell): string =>
     typeof value === 'string'
       ? quoted(value, misreadBySpreadsheets)
       : String(value ?? '').replace('.', decimal);
@@ -23,8 +23,8 @@ export function toCsv(rows: readonly (readonly Cell[])[], separator = localSepar
  * Formats rows for Canvas's and Moodle's importers, whatever the locale: UTF-8 without a byte-order mark, commas and
  * decimal points. Each record is one line, because Canvas detects the separator line by line.
  */
-export function toImportCsv(rows: readonly (readonly Cell[])[]): string {
-  const cell = (value: Cell): string =>
+export function toImportCsv(rows: readonly (readonly CsvCell[])[]): string {
+  const cell = (value: CsvCell): string =>
     typeof value === 'string' ? quoted(value.replace(/\s*[\r\n]\s*/g, ' '), formula) : String(value ?? '');
   return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 }
@@ -48,7 +48,7 @@ function quoted(value: string, unsafe: RegExp): string {
 }
 
 /** Columns in their order, by heading. */
-type Columns = Record<string, (standing: Standing) => Cell>;
+type Columns = Record<string, (standing: Standing) => CsvCell>;
 
 /** The first columns of `grades.csv`. Spreadsheets refer to them by position. */
 const fixedColumns: Columns = {

@@ -1,10 +1,10 @@
 import type { Files } from '../../domain/files.ts';
 import type { Report } from '../../domain/report.ts';
-import type { Attempt, CountedAttempt, Student } from '../students/student.ts';
-import type { Solution } from '../submissions/submission.ts';
+import type { LmsAttempt, CountedAttempt, Student } from '../students/student.ts';
+import type { SubmittedSolution } from '../submissions/submission.ts';
 
 /** A submission with its verdict. Stored as one line of JSON in `results/`. */
-export interface LedgerEntry extends Assessment, Solution {
+export interface LedgerEntry extends Assessment, SubmittedSolution {
   submission: string;
   source: string;
   kata?: string | undefined;
@@ -28,7 +28,7 @@ export interface LedgerEntry extends Assessment, Solution {
   isLoadError?: boolean | undefined;
   /** Older results do not have the next five. */
   student?: Student;
-  attempt?: Attempt;
+  attempt?: LmsAttempt;
   /** The path of all that the student handed in, which contains `source`. */
   handIn?: string;
   /** Distinguishes the versions of a file within one hand-in. */

@@ -8,7 +8,7 @@ import { toPosixPath } from '../../domain/text.ts';
 import { tinyKata, writeFiles } from '../../loaders/katas/kata-fixture.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
-import type { Contents } from '../class-fixture.ts';
+import type { FileContents } from '../class-fixture.ts';
 import { listResults } from '../results/ledger.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
 import type { GradeRow } from '../row.ts';
@@ -30,7 +30,7 @@ async function rowsOf(command: () => Promise<boolean>): Promise<GradeRow[]> {
   return rows.sort((a, b) => a.submission.localeCompare(b.submission));
 }
 
-async function grade(out: string, files: Contents, options: CommandOptions = {}): Promise<GradeRow[]> {
+async function grade(out: string, files: FileContents, options: CommandOptions = {}): Promise<GradeRow[]> {
   await writeContents(temp, files);
   const paths = [...new Set(Object.keys(files).map((path) => join(temp, path.replace(/\/.*/, ''))))];
   return rowsOf(() =>

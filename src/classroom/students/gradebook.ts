@@ -18,7 +18,7 @@ export interface GradebookOptions extends Omit<CountingOptions, 'worthOf'> {
   finish: (entry: LedgerEntry, names: readonly string[]) => LedgerEntry;
 }
 
-export type Origin = Pick<StoredEntry, 'student' | 'source'>;
+export type EntryOrigin = Pick<StoredEntry, 'student' | 'source'>;
 
 /** A view of an assignment's attempts, with one entry per student and kata. */
 export interface Gradebook {
@@ -26,7 +26,7 @@ export interface Gradebook {
   /** The entry whose counted attempt came from `source`. `entries` must have yielded it. */
   read(source: string, kata: string): Promise<LedgerEntry | undefined>;
   /** An owner stands for one student's rows. A team's attempt has several. */
-  ownersOf: (origin: Origin) => string[];
+  ownersOf: (origin: EntryOrigin) => string[];
   /** The owners that an ID, a name or a team stands for. */
   ownersNamed(text: string): string[];
   /** Includes an attempt that was stored after the gradebook was opened. */
@@ -52,7 +52,7 @@ export function openGradebook(
   const students = [...stored.map(studentOf), ...expected];
   const matches = roster && matchRoster(roster, students);
   const listings = new Map(roster?.students.map((listed) => [rosterOwner(listed), listed]));
-  const ownersOf = (origin: Origin): string[] => {
+  const ownersOf = (origin: EntryOrigin): string[] => {
     const { key, lms } = origin.student ?? studentOf(origin as StoredEntry);
     const match = matches?.get(key);
     if (match?.listed.length) return match.listed.map(rosterOwner);

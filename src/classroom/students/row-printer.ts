@@ -1,10 +1,10 @@
 import type { LedgerEntry, StoredEntry } from '../results/ledger-entry.ts';
-import type { Gradebook, Origin } from './gradebook.ts';
+import type { Gradebook, EntryOrigin } from './gradebook.ts';
 
 /** Passes each student's entries to `print` as soon as all of their `expected` attempts are graded. */
 export function createRowPrinter(
   gradebook: Gradebook,
-  expected: readonly Origin[],
+  expected: readonly EntryOrigin[],
   print: (entry: LedgerEntry) => void,
 ) {
   const pending = new Map<string, number>();

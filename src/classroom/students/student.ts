@@ -19,7 +19,7 @@ export interface Student {
 }
 
 /** What the LMS records about one hand-in. */
-export interface Attempt {
+export interface LmsAttempt {
   late?: boolean;
   /** ISO 8601, with a time zone if the LMS gives one. */
   submittedAt?: string;

@@ -8,7 +8,7 @@ import { copyNumber, folderOf, spareFolder, splitPath, withoutCopyNumber } from 
 import { isPython, reachableModules, usesPythonLibrary } from './python.ts';
 import { formatPaths, type CodeWork, type KataFiles, type Quote, type Work } from './submission.ts';
 
-export interface Candidate {
+export interface WorkCandidate {
   work: Work;
   /** `export` includes design files. An `assembled` one has a renamed file, or handlers from a file of their own. */
   kind: 'folder' | 'export' | 'assembled';
@@ -18,10 +18,10 @@ export interface Candidate {
 
 export function toCandidate(
   { origins = new Map(), ...work }: CodeWork,
-  kind: Candidate['kind'],
+  kind: WorkCandidate['kind'],
   katas: readonly KataFiles[],
   quote: Quote,
-): Candidate {
+): WorkCandidate {
   const known = katas.find(({ kata }) => kata.slug === work.kata);
   const inPython = isPython(work.files);
   const { starter = {} } = (inPython ? known?.python : known) ?? {};
@@ -56,13 +56,13 @@ export function toCandidate(
   };
 }
 
-const isSpare = ({ work }: Candidate): boolean =>
+const isSpare = ({ work }: WorkCandidate): boolean =>
   splitPath(withoutCopyNumber(folderOf(work.path))).some((part) => spareFolder.test(part));
 
-const isWork = ({ work }: Candidate): boolean => work.problem === undefined && !work.isStarter;
+const isWork = ({ work }: WorkCandidate): boolean => work.problem === undefined && !work.isStarter;
 
 /** Lower is better. The first candidate identifies the attempt in stored results, so this order must stay. */
-const rank = (one: Candidate): number[] => [
+const rank = (one: WorkCandidate): number[] => [
   Number(one.kind === 'assembled'),
   Number(one.work.problem !== undefined),
   Number(one.work.isStarter ?? false),
@@ -75,11 +75,11 @@ const rank = (one: Candidate): number[] => [
 const byPath = new Intl.Collator('en', { numeric: true });
 
 /** `v2/` comes before `v1/`. */
-const compareCandidates = (one: Candidate, other: Candidate): number =>
+const compareCandidates = (one: WorkCandidate, other: WorkCandidate): number =>
   compareLists(rank(one), rank(other)) || byPath.compare(other.work.path, one.work.path);
 
 /** Equal for successive versions of one solution: exports in one language, or folders that differ in a number. */
-function seriesOf({ kind, work }: Candidate): string {
+function seriesOf({ kind, work }: WorkCandidate): string {
   const places = {
     export: '',
     folder: withoutCopyNumber(work.path).replace(/\d+/g, ''),
@@ -92,13 +92,14 @@ function seriesOf({ kind, work }: Candidate): string {
  * The attempts among the candidates for one exercise, each as the solutions to grade. Only the tests can tell real work
  * from an abandoned start or an older starter, so only spare copies and earlier versions are left out.
  */
-export function chooseAttempts(all: readonly Candidate[]): Candidate[][] {
+export function chooseAttempts(all: readonly WorkCandidate[]): WorkCandidate[][] {
   const sorted = all.toSorted(compareCandidates);
   const hasCurrentWork = sorted.some((one) => isWork(one) && !isSpare(one));
   // An export's other language has no file that a note could name, so it stays even if it is the starter.
-  const isInFirstExport = ({ kind, work }: Candidate): boolean =>
+  const isInFirstExport = ({ kind, work }: WorkCandidate): boolean =>
     kind === 'export' && work.path === sorted[0]?.work.path;
-  const isSuperseded = (one: Candidate): boolean => one.work.isStarter ?? (hasCurrentWork && isSpare(one));
+  const isSuperseded = (one: WorkCandidate): boolean =>
+    one.work.isStarter ?? (hasCurrentWork && isSpare(one));
   const eligible = sorted.filter((one, index) => index === 0 || isInFirstExport(one) || !isSuperseded(one));
   const series = [...groupBy(eligible, seriesOf).values()];
   // Exports record their time, so each of those is an attempt.
@@ -106,7 +107,7 @@ export function chooseAttempts(all: readonly Candidate[]): Candidate[][] {
     const byFile = groupBy(eligible, ({ work }) => work.path);
     return [...byFile.values()].slice(0, inputLimits.revisions).map(([first]) => [first]);
   }
-  const savedAt = ({ work }: Candidate): number => work.savedAt ?? 0;
+  const savedAt = ({ work }: WorkCandidate): number => work.savedAt ?? 0;
   const latest = series.flatMap((versions) =>
     versions.toSorted((a, b) => savedAt(b) - savedAt(a)).slice(0, 1),
   );

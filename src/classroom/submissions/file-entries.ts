@@ -2,7 +2,7 @@ import { readFile, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inputLimits } from '../../domain/input/limits.ts';
 import { isJunkFile } from '../../domain/junk-files.ts';
-import type { Attempt } from '../students/student.ts';
+import type { LmsAttempt } from '../students/student.ts';
 
 /** A file in a folder or zip, read on demand. `path` is relative and uses forward slashes. */
 export interface FileEntry {
@@ -14,7 +14,7 @@ export interface FileEntry {
   /** The path with the number that Canvas or a browser added, if `path` is without it. */
   sentAs?: string;
   /** What the LMS's name for the file says. */
-  attempt?: Attempt;
+  attempt?: LmsAttempt;
 }
 
 const mib = 1_048_576;

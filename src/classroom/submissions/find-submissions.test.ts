@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import { code, handIn, writeContents, zip } from '../class-fixture.ts';
-import type { Contents } from '../class-fixture.ts';
+import type { FileContents } from '../class-fixture.ts';
 import { findSubmissions } from './find-submissions.ts';
 import type { Submission } from './submission.ts';
 
@@ -12,7 +12,7 @@ const search = {
   slugs: new Set(['tiny', 'other']),
 };
 
-async function find(files: Contents, path = ''): Promise<Submission[]> {
+async function find(files: FileContents, path = ''): Promise<Submission[]> {
   const dir = join(tempFolderForTest(), 'class');
   await writeContents(dir, files);
   const found: Submission[] = [];
@@ -20,7 +20,7 @@ async function find(files: Contents, path = ''): Promise<Submission[]> {
   return found;
 }
 
-const download = (files: Contents): Promise<Submission[]> => find({ 'all.zip': zip(files) }, 'all.zip');
+const download = (files: FileContents): Promise<Submission[]> => find({ 'all.zip': zip(files) }, 'all.zip');
 
 /** Each student's name, with the name of their code or the reason why there is none. */
 const summarise = (found: readonly Submission[]): string[] =>
@@ -222,7 +222,7 @@ describe('folders and loose files', () => {
   });
 });
 
-const many = (count: number, name: (index: string) => string, content: string | Uint8Array): Contents =>
+const many = (count: number, name: (index: string) => string, content: string | Uint8Array): FileContents =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [name(String(index)), content]));
 
 const exportOf = (count: number): string =>

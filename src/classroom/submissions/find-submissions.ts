@@ -9,7 +9,7 @@ import { splitLmsDownloads } from './lms-downloads.ts';
 import { parseLmsName } from './lms-file-names.ts';
 import { readHandIn } from './read-hand-in.ts';
 import { openZip } from './read-zip.ts';
-import { splitByFolder, type Listing } from './student-folders.ts';
+import { splitByFolder, type SearchedFolder } from './student-folders.ts';
 import { joinSource, type HandIn, type SearchOptions, type Submission } from './submission.ts';
 import { createMeter, isZip } from './unpack.ts';
 
@@ -48,12 +48,12 @@ export async function* findSubmissions(
 export const displayPath = (path: string): string =>
   toPosixPath(relative(process.cwd(), resolve(path))) || '.';
 
-async function split(listing: Listing, search: SearchOptions): Promise<HandIn[]> {
+async function split(listing: SearchedFolder, search: SearchOptions): Promise<HandIn[]> {
   const { handIns, rest } = await splitLmsDownloads(listing.files, listing.source);
   return [...handIns, ...(await splitByFolder({ ...listing, files: rest }, search))];
 }
 
-async function* findInListing(listing: Listing, search: SearchOptions): AsyncGenerator<Submission> {
+async function* findInListing(listing: SearchedFolder, search: SearchOptions): AsyncGenerator<Submission> {
   const { files, source, top } = listing;
   const handIns = await split(listing, search);
   if (handIns.length === 0)

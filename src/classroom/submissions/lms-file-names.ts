@@ -1,9 +1,9 @@
-import type { Attempt, Lms, Student } from '../students/student.ts';
+import type { LmsAttempt, Lms, Student } from '../students/student.ts';
 
 /** What the name of a file or folder in an LMS's download says. */
 export interface LmsName {
   student: Student;
-  attempt: Attempt;
+  attempt: LmsAttempt;
   /** A name for the folder of this hand-in. */
   folder: string;
   /** The student's own name for the file. Empty for a folder. */

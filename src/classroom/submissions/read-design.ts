@@ -1,10 +1,10 @@
 import { challengeId, designFileName } from '../../domain/course/challenge.ts';
 import { readHandlers, readParts } from '../../lab/challenge/admit.ts';
-import type { Candidate } from './candidates.ts';
+import type { WorkCandidate } from './candidates.ts';
 import { isUntouched } from './javascript.ts';
 import { sourceName, stem, withoutCopyNumber } from './learner-names.ts';
 import { isCode } from './match-kata.ts';
-import type { Source } from './renamed-files.ts';
+import type { SubmittedSource } from './renamed-files.ts';
 import { unreadable, type Quote, type SearchOptions, type Work } from './submission.ts';
 
 /**
@@ -28,16 +28,16 @@ export function readDesign(
   return [{ path, kata, files: { [designFileName]: text }, notes: [] }];
 }
 
-const holdsHandlers = ({ path, text }: Source): boolean =>
+const holdsHandlers = ({ path, text }: SubmittedSource): boolean =>
   isCode(sourceName(path)) && (/handler/i.test(stem(path)) || /\bexport\s+default\b/.test(text));
 
 /** A design as it was handed in, and with each of the `unused` files that can be its handlers. Other work stays as it is. */
 export function withSeparateHandlers(
-  candidate: Candidate,
-  unused: readonly Source[],
+  candidate: WorkCandidate,
+  unused: readonly SubmittedSource[],
   search: SearchOptions,
   quote: Quote,
-): Candidate[] {
+): WorkCandidate[] {
   const { work, used } = candidate;
   const starter = search.handlers?.get(work.kata ?? '');
   const design = work.files[designFileName] ?? '';
@@ -45,7 +45,7 @@ export function withSeparateHandlers(
   const own = readHandlers(design);
   const assembled = unused
     .filter((source) => holdsHandlers(source) && !isUntouched(source.text, starter))
-    .map(({ path, text }): Candidate => ({
+    .map(({ path, text }): WorkCandidate => ({
       kind: 'assembled',
       used: [...used, path],
       work: {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { tempFolderForTest } from '../../testing/temp-folder.ts';
-import { writeContents, zip, type Contents } from '../class-fixture.ts';
+import { writeContents, zip, type FileContents } from '../class-fixture.ts';
 import { findSubmissions } from './find-submissions.ts';
 import type { SearchOptions, Submission } from './submission.ts';
 
@@ -27,7 +27,7 @@ const py = 'class Lock:\n    held = False\n';
 const design = '{"parts":{}}';
 const handlers = 'export default { like() {} };';
 
-async function find(files: Contents, katas = search.katas): Promise<Submission[]> {
+async function find(files: FileContents, katas = search.katas): Promise<Submission[]> {
   const dir = tempFolderForTest();
   await writeContents(dir, files);
   const found: Submission[] = [];
@@ -35,7 +35,7 @@ async function find(files: Contents, katas = search.katas): Promise<Submission[]
   return found;
 }
 
-const handIn = (files: Contents): Promise<Submission[]> => find({ 'ada_1_9_hw.zip': zip(files) });
+const handIn = (files: FileContents): Promise<Submission[]> => find({ 'ada_1_9_hw.zip': zip(files) });
 
 const namesIn = (text = ''): string =>
   (text.match(/(?<=`(?:hw\.zip\/)?)(?!hw\.zip)[\w/() .-]+\.\w+(?=`)/g) ?? []).join('+');
@@ -44,7 +44,7 @@ const namesIn = (text = ''): string =>
 const solutionsOf = (one: Submission): string[] =>
   [one, ...(one.alternatives ?? [])].filter(({ isStarter }) => !isStarter).map(({ label }) => namesIn(label));
 
-it.each<[string, Contents, string[], string]>([
+it.each<[string, FileContents, string[], string]>([
   ['two languages', { 'lock.ts': ts, 'lock.py': py }, ['lock.ts', 'lock.py'], ''],
   ['a starter with CRLF', { 'lock.ts': ts, 'lock.py': 'class Lock:\r\n\tpass' }, ['lock.ts'], 'lock.py'],
   ['a renamed file', { ...pythonStarter, 'hw1.py': py, 'try.py': 'print(1)' }, ['hw1.py'], 'try.py'],
@@ -88,7 +88,7 @@ it.each<[string, Contents, string[], string]>([
   );
 });
 
-it.each<Contents>([
+it.each<FileContents>([
   { 'hw3.py': 'class Queue: pass' },
   { 'lock.ts': 'export class Queue {}' },
   { 'hw3.ts': 'export class Queue {}', 'list.ts': 'export class List {}' },

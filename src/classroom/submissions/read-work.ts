@@ -3,7 +3,7 @@ import { decodeText } from '../../domain/decode-text.ts';
 import { checkCount, inputLimits } from '../../domain/input/limits.ts';
 import { parseUntrustedJson } from '../../domain/input/untrusted-json.ts';
 import { folderPaths, isGeneratedPath } from '../../domain/kata/folder.ts';
-import { chooseAttempts, toCandidate, type Candidate } from './candidates.ts';
+import { chooseAttempts, toCandidate, type WorkCandidate } from './candidates.ts';
 import { groupBy, maxBytes, maxCodeBytes, type FileEntry } from './file-entries.ts';
 import { folderOf } from './learner-names.ts';
 import { enclosingFolder, filesByFolder, isProjectFile, isSource, locateWork } from './match-kata.ts';
@@ -12,7 +12,13 @@ import { readDesign, withSeparateHandlers } from './read-design.ts';
 import { readExport } from './read-export.ts';
 import { readMatch } from './read-match.ts';
 import { readProgram } from './read-program.ts';
-import { findOtherWork, katasOf, readOnlySource, readRenamed, type Source } from './renamed-files.ts';
+import {
+  findOtherWork,
+  katasOf,
+  readOnlySource,
+  readRenamed,
+  type SubmittedSource,
+} from './renamed-files.ts';
 import { definedNames } from './source-names.ts';
 import {
   cannotRead,
@@ -23,7 +29,7 @@ import {
   type SearchOptions,
   type Work,
 } from './submission.ts';
-import { LimitError } from './unpack.ts';
+import { HandInLimitError } from './unpack.ts';
 
 /** What is in one student's files. */
 interface Findings {
@@ -86,16 +92,19 @@ export async function readWork(
   };
 }
 
-const usedBy = (candidates: readonly Candidate[], search: SearchOptions): Set<string> =>
+const usedBy = (candidates: readonly WorkCandidate[], search: SearchOptions): Set<string> =>
   new Set(candidates.flatMap(({ work, used }) => (isExcluded(work.kata, search) ? [] : used)));
 
 /** Takes a file's text from `code` if it is there. An unreadable file has no text. */
-async function readSources(files: readonly FileEntry[], code: readonly CodeWork[]): Promise<Source[]> {
+async function readSources(
+  files: readonly FileEntry[],
+  code: readonly CodeWork[],
+): Promise<SubmittedSource[]> {
   const known = new Map<string, string | undefined>();
   for (const work of code)
     for (const [path, origin] of work.origins ?? []) known.set(origin, work.files[path]);
   const readText = async ({ read }: FileEntry): Promise<string> => decodeText(await read(maxCodeBytes)).text;
-  const sources: Source[] = [];
+  const sources: SubmittedSource[] = [];
   for (const file of files.filter(({ path }) => isSource(path))) {
     if (sources.length >= inputLimits.codeFiles && !known.has(file.path)) continue;
     const text = known.get(file.path) ?? (await readText(file).catch(() => ''));
@@ -106,12 +115,12 @@ async function readSources(files: readonly FileEntry[], code: readonly CodeWork[
 
 /** Completes the candidates that were found by the names of files with those that only the contents reveal. */
 async function addAssembled(
-  named: readonly Candidate[],
-  sources: readonly Source[],
+  named: readonly WorkCandidate[],
+  sources: readonly SubmittedSource[],
   search: SearchOptions,
   quote: Quote,
-): Promise<Candidate[]> {
-  const assemble = (work: CodeWork): Candidate => toCandidate(work, 'assembled', search.katas, quote);
+): Promise<WorkCandidate[]> {
+  const assemble = (work: CodeWork): WorkCandidate => toCandidate(work, 'assembled', search.katas, quote);
   const wanted = named.filter(({ work }) => work.kata !== undefined && !isExcluded(work.kata, search));
   const isCertain = wanted.some(({ kind, work }) => kind === 'export' || work.program || work.problem);
   const other = isCertain ? undefined : findOtherWork(sources, search);
@@ -135,7 +144,7 @@ async function readJson({ path, read }: FileEntry, search: SearchOptions): Promi
   try {
     bytes = await read(maxBytes);
   } catch (error) {
-    if (error instanceof LimitError) throw error;
+    if (error instanceof HandInLimitError) throw error;
     return [cannotRead(path, error)];
   }
   try {

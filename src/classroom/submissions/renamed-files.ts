@@ -10,20 +10,20 @@ import { isUnrelated, plainName, publicNames, starterNames } from './source-name
 import { unreadable, type CodeWork, type KataFiles, type Quote, type SearchOptions } from './submission.ts';
 
 /** A source file with its text, and the top-level names in that. */
-export interface Source extends FileEntry {
+export interface SubmittedSource extends FileEntry {
   text: string;
   names: ReadonlySet<string>;
 }
 
 /** `target` is the starter's file that `source` stands for. */
 interface Renaming {
-  source: Source;
+  source: SubmittedSource;
   target: string;
 }
 
-const isInPython = ({ path }: Source): boolean => sourceName(path).endsWith('.py');
+const isInPython = ({ path }: SubmittedSource): boolean => sourceName(path).endsWith('.py');
 
-const inLanguageOf = (source: Source, katas: readonly KataFiles[]): readonly KataFiles[] =>
+const inLanguageOf = (source: SubmittedSource, katas: readonly KataFiles[]): readonly KataFiles[] =>
   isInPython(source) ? katas.flatMap(({ python }) => python ?? []) : katas;
 
 /** The names in a kata's main file, or in all its files if that one only passes them on. */
@@ -32,22 +32,22 @@ function mainNames({ kata: { entry }, starter }: KataFiles): string[] {
   return names.length > 0 ? names : starterNames(starter);
 }
 
-const definesAny = (source: Source, names: readonly string[]): boolean =>
+const definesAny = (source: SubmittedSource, names: readonly string[]): boolean =>
   names.some((name) => source.names.has(name));
 
-function definesHalf(source: Source, names: readonly string[]): boolean {
+function definesHalf(source: SubmittedSource, names: readonly string[]): boolean {
   const defined = new Set([...source.names].map(plainName));
   const shared = names.filter((name) => defined.has(plainName(name)));
   return shared.length > 0 && shared.length * 2 >= names.length;
 }
 
 /** The katas whose main file one of `sources` can be. */
-export const katasOf = (sources: readonly Source[], katas: readonly KataFiles[]): KataFiles[] =>
+export const katasOf = (sources: readonly SubmittedSource[], katas: readonly KataFiles[]): KataFiles[] =>
   katas.filter((kata) => sources.some((source) => definesHalf(source, mainNames(kata))));
 
 /** The work in `sources`, if it is on a kata that is not being graded, and on none that is. */
 export function findOtherWork(
-  sources: readonly Source[],
+  sources: readonly SubmittedSource[],
   { katas, otherKatas = [] }: SearchOptions,
 ): CodeWork | undefined {
   if (otherKatas.length === 0) return undefined;
@@ -64,7 +64,7 @@ export function findOtherWork(
   return undefined;
 }
 
-const workOn = ({ kata }: KataFiles, { path }: Source): CodeWork => ({
+const workOn = ({ kata }: KataFiles, { path }: SubmittedSource): CodeWork => ({
   path,
   kata: kata.slug,
   files: {},
@@ -73,7 +73,7 @@ const workOn = ({ kata }: KataFiles, { path }: Source): CodeWork => ({
 
 /** A student's only source file is their solution, whatever its name, if it is clear which kata it is for. */
 export async function readOnlySource(
-  source: Source,
+  source: SubmittedSource,
   { katas: all, otherKatas = [] }: SearchOptions,
   quote: Quote,
 ): Promise<CodeWork[]> {
@@ -100,7 +100,7 @@ export async function readOnlySource(
 }
 
 /** The starter's file that has nearly the same name as `source`, or else the most definitions in common. */
-function findTarget(source: Source, { starter }: KataFiles): string | undefined {
+function findTarget(source: SubmittedSource, { starter }: KataFiles): string | undefined {
   const name = plainName(stem(sourceName(source.path)));
   const namesake = Object.keys(starter).find((path) => plainName(stem(path)) === name);
   const [closest] = Object.entries(starter)
@@ -118,9 +118,9 @@ function findTarget(source: Source, { starter }: KataFiles): string | undefined 
  * they resemble. `files` are all sources in the hand-in.
  */
 export async function readRenamed(
-  unused: readonly Source[],
+  unused: readonly SubmittedSource[],
   kata: KataFiles,
-  files: readonly Source[],
+  files: readonly SubmittedSource[],
   quote: Quote,
 ): Promise<CodeWork[]> {
   const renamings = unused

@@ -16,7 +16,7 @@ import { enclosingFolder, isProjectFile, isSource, locateWork } from './match-ka
 import { joinSource, type HandIn, type SearchOptions } from './submission.ts';
 
 /** A folder or zip that is searched. */
-export interface Listing {
+export interface SearchedFolder {
   files: readonly FileEntry[];
   /** Its path from the working directory, and its own name. */
   source: string;
@@ -29,7 +29,7 @@ export interface Listing {
 const maxPathLength = 1_024;
 
 /** Groups files that no LMS has named by student: each has a folder, or else a loose file. */
-export async function splitByFolder(listing: Listing, search: SearchOptions): Promise<HandIn[]> {
+export async function splitByFolder(listing: SearchedFolder, search: SearchOptions): Promise<HandIn[]> {
   const { files, source, top } = listing;
   const { slugs } = search;
   const owners = await findOwners(listing, search);
@@ -122,7 +122,7 @@ const looseOwner = (path: string, slugs: ReadonlySet<string>): string =>
 
 /** The paths that distinguish the students: where their work is, without endings such as `src/` or `backup/`. */
 async function findOwners(
-  { files, top, isOneOfSeveral }: Listing,
+  { files, top, isOneOfSeveral }: SearchedFolder,
   { katas, slugs }: SearchOptions,
 ): Promise<string[]> {
   const { programs, matches, containers } = await locateWork(

@@ -1,6 +1,6 @@
 import type { Files } from '../../domain/files.ts';
 import type { Program } from '../../domain/kata/folder-schemas.ts';
-import type { Attempt, Student } from '../students/student.ts';
+import type { LmsAttempt, Student } from '../students/student.ts';
 import type { FileEntry } from './file-entries.ts';
 
 /** What identifies a kata's files. A `LoadedKata` is one. */
@@ -30,7 +30,7 @@ export interface SearchOptions {
 /** Everything that one student sent at one time, not yet read. */
 export interface HandIn {
   student: Student;
-  attempt?: Attempt;
+  attempt?: LmsAttempt;
   /** Its path from the working directory. */
   source: string;
   /** The folder that the paths of `files` are relative to, if `source` is a single file. */
@@ -53,7 +53,7 @@ export interface SubmittedProgram {
 export type Quote = (path: string) => string;
 
 /** What reading a hand-in finds out about a solution in it. Older results have none of this. */
-export interface Solution {
+export interface SubmittedSolution {
   /** Names its files in a note. */
   label?: string | undefined;
   /** It is the untouched starter. */
@@ -67,7 +67,7 @@ export interface Solution {
 }
 
 /** Work on one kata, or the reason why it cannot be graded. */
-export interface Work extends Solution {
+export interface Work extends SubmittedSolution {
   /** The file or folder within the hand-in. */
   path: string;
   kata?: string;
@@ -92,7 +92,7 @@ export interface CodeWork extends Work {
 /** One attempt of one student at one kata. */
 export interface Submission extends Omit<Work, 'path'> {
   student: Student;
-  attempt?: Attempt;
+  attempt?: LmsAttempt;
   /** The path of the work from the working directory, and that of the whole hand-in. */
   source: string;
   handIn: string;

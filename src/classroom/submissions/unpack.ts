@@ -7,7 +7,7 @@ import { cannotRead, type Work } from './submission.ts';
 export const isZip = (path: string): boolean => /\.zip$/i.test(path);
 
 /** Thrown when a hand-in as a whole is past a limit. */
-export class LimitError extends Error {}
+export class HandInLimitError extends Error {}
 
 const subject = 'This submission';
 
@@ -15,7 +15,7 @@ function enforce(check: () => void): void {
   try {
     check();
   } catch (error) {
-    throw new LimitError((error as Error).message);
+    throw new HandInLimitError((error as Error).message);
   }
 }
 
@@ -35,7 +35,7 @@ export function createMeter(limit: number): (file: FileEntry) => FileEntry {
 
 /**
  * Lists one student's files, with the contents of each zip in its place, as in `hw.zip/src/cache.ts`. `damaged` has
- * the zips that cannot be opened. Throws a `LimitError` as soon as the files together are past a limit. Each opened
+ * the zips that cannot be opened. Throws a `HandInLimitError` as soon as the files together are past a limit. Each opened
  * zip adds a function to `closers`.
  */
 export async function unpack(
@@ -62,7 +62,7 @@ export async function unpack(
         enforce(() => checkCount(subject, (listed += count), entries, 'files')),
       );
     } catch (error) {
-      if (error instanceof LimitError) throw error;
+      if (error instanceof HandInLimitError) throw error;
       damaged.push(cannotRead(file.path, error));
       return;
     }

@@ -4,7 +4,7 @@ import { CourseError } from '../../domain/course-error.ts';
 import { plural } from '../../domain/text.ts';
 import { dollars } from '../../lab/challenge/describe.ts';
 import type { NamedDesign, Parts } from '../../lab/challenge/schema.ts';
-import { searchCheapest, type SearchResult } from '../../lab/challenge/search.ts';
+import { searchCheapest, type DesignSearchResult } from '../../lab/challenge/search.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
 import type { CommandOptions } from '../command-options.ts';
 import { findDesign, positiveInteger } from './find-design.ts';
@@ -51,7 +51,7 @@ export async function searchCommand(
   return best !== undefined;
 }
 
-function formatSearch({ from, steps, runs, isExhausted }: SearchResult & { from: string }): string {
+function formatSearch({ from, steps, runs, isExhausted }: DesignSearchResult & { from: string }): string {
   const lines = steps.map(
     ({ changes, cost }) => `  ${dollars(cost).padStart(8)}  ${changes.join('; ') || 'unchanged'}`,
   );

@@ -10,7 +10,7 @@ import { CourseError } from '../../domain/course-error.ts';
 import type { Files } from '../../domain/files.ts';
 import { shorten, titleOf } from '../scaffold.ts';
 import { stubOutFunctions, keepFirstTest, convertToVitest } from './rewrite-tests.ts';
-import { readExercise, type Exercise } from './read-exercise.ts';
+import { readExercise, type ImportedExercise } from './read-exercise.ts';
 
 /**
  * Creates a draft kata from an exercise with Vitest or Jest tests. Throws a `CourseError`, and writes nothing, if the
@@ -69,7 +69,7 @@ async function loadProblems(dir: string): Promise<string[]> {
   }
 }
 
-function draft(exercise: Exercise, slug: string): Files {
+function draft(exercise: ImportedExercise, slug: string): Files {
   const { tests, solution, stub, instructions, blurb, entry, isJavaScript } = exercise;
   const title = titleOf(slug);
   const suites = Object.entries(tests).map(([path, text]) => ({

@@ -11,7 +11,7 @@ import { z } from '../../domain/zod.ts';
 /**
  * An exercise written for Vitest or Jest. Paths are bare file names, because the files end up in one folder.
  */
-export interface Exercise {
+export interface ImportedExercise {
   name: string;
   isJavaScript: boolean;
   /** The main file of the solution. */
@@ -64,7 +64,7 @@ const sourcesIn = async (dir: string): Promise<string[]> =>
  * Reads an exercise's tests, the code that they import, and its instructions from `.docs/` or a README.
  * Supports Exercism's layout, where the solution is in `.meta/`.
  */
-export async function readExercise(dir: string): Promise<Exercise> {
+export async function readExercise(dir: string): Promise<ImportedExercise> {
   if (!existsSync(dir))
     throw new CourseError(
       `There is no folder \`${displayPath(dir)}\``,

@@ -17,7 +17,7 @@ import { componentRows, titleOf } from './results/labels.ts';
 import { useLab, type Lab, type LabProps } from './use-lab.ts';
 import type { Measurement } from '../../lab/engine/figure-api.ts';
 import type { IntervalResult } from '../../lab/model/result.ts';
-import { describeLimit, outcomeOf, outcomes, type Outcome } from './results/verdict.ts';
+import { describeLimit, outcomeOf, outcomes, type GuessedOutcome } from './results/verdict.ts';
 import './lab-figure.css';
 
 /**
@@ -188,7 +188,7 @@ function Question({ lab: { question, answer } }: { lab: Lab }) {
       </p>
       <Controls>
         {question === 'outcome' &&
-          (Object.keys(outcomes) as Outcome[]).map((outcome) => (
+          (Object.keys(outcomes) as GuessedOutcome[]).map((outcome) => (
             <Button key={outcome} onPress={() => answer({ outcome })}>
               {outcomes[outcome]}
             </Button>

@@ -1,5 +1,5 @@
 import { draftAt } from '../../lab/model/change.ts';
-import type { Design, DesignFile, Incident, Step } from '../../lab/model/design.ts';
+import type { Design, DesignFile, DesignIncident, DesignStep } from '../../lab/model/design.ts';
 import { layOut, type Layout } from './diagram/layout.ts';
 import { resolveDesign } from '../../lab/engine/figure-api.ts';
 import type { Sheet } from './editor/sheet/sheet-link.ts';
@@ -12,14 +12,14 @@ export interface PreparedStep {
   /** The load at which the step opens, and for which its incidents are sized. */
   load: number;
   /** The bottleneck, and the load at which it saturates. */
-  gives: Step['gives'];
+  gives: DesignStep['gives'];
   layout: Layout;
   /** The step without defaults, for opening in the editor. */
   sheet: Sheet;
 }
 
 /** A sheet has no permanent faults. They are added to each incident, and also form a final incident of their own. */
-function incidentsOf({ faults, incidents }: Design): Incident[] {
+function incidentsOf({ faults, incidents }: Design): DesignIncident[] {
   const always = {
     title: 'as in the design',
     about: 'The faults that occur in every run of this design.',

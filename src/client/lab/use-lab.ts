@@ -5,14 +5,14 @@ import type { LabKata } from '../../lab/model/lab-kata.ts';
 import type { Measurement } from '../../lab/engine/figure-api.ts';
 import type { PreparedStep } from './prepare-steps.ts';
 import { useLearnerKatas, type LearnerKatas } from './use-learner-katas.ts';
-import { useRun, type RunState } from './runner/use-run.ts';
+import { useRun, type MeasurementState } from './runner/use-run.ts';
 import { useUndo, type Undoable } from './use-undo.ts';
 import { withKnownBottleneck, type Guess } from './results/verdict.ts';
 
 /** How long each load is shown during a ramp. */
 const rampStepMs = 200;
 
-export interface Lab extends RunState {
+export interface Lab extends MeasurementState {
   widget: Undoable<ReturnType<typeof figureKnobs>>;
   currentStep: PreparedStep;
   /** What the reader is asked to predict: the bottleneck or the limit under growing load, or an incident's outcome. */

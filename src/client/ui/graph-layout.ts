@@ -1,6 +1,6 @@
 import { graphlib, layout, type GraphLabel } from '@dagrejs/dagre';
 
-export interface Point {
+export interface LayoutPoint {
   x: number;
   y: number;
 }
@@ -11,9 +11,9 @@ export interface Size {
 }
 
 export interface GraphLayout {
-  centreOf(id: string): Point;
+  centreOf(id: string): LayoutPoint;
   /** `points` include both ends. `x` and `y` are the centre of the label, if the edge has one. */
-  edgeOf(from: string, to: string): Point & { points: Point[] };
+  edgeOf(from: string, to: string): LayoutPoint & { points: LayoutPoint[] };
 }
 
 /** Lays out a directed graph in layers, for lessons' diagrams and the editor. The order of the edges breaks ties. */

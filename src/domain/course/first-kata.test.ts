@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { following, kata } from '../kata/kata-fixture.ts';
 import { firstKata } from './first-kata.ts';
-import type { Track } from './track.ts';
+import type { CourseTrack } from './track.ts';
 
 const katas = [
   kata('raft', { difficulty: 'hard' }),
@@ -15,7 +15,7 @@ it('starts with the first kata on a track', () => {
       { kind: 'lesson', id: 'a/one' },
       { kind: 'kata', id: 'raft' },
     ],
-  } as Track;
+  } as CourseTrack;
   expect(firstKata(katas, [track])?.slug).toBe('raft');
 });
 

@@ -1,9 +1,9 @@
 import type { Kata } from '../kata/kata.ts';
 import { compareEffort } from '../kata/next-kata.ts';
-import type { Track } from './track.ts';
+import type { CourseTrack } from './track.ts';
 
 /** The kata to start with: the first one on a track or, without one, the easiest that continues no other kata. */
-export function firstKata(katas: readonly Kata[], tracks: readonly Track[]): Kata | undefined {
+export function firstKata(katas: readonly Kata[], tracks: readonly CourseTrack[]): Kata | undefined {
   const step = tracks.flatMap(({ steps }) => steps).find(({ kind }) => kind === 'kata');
   if (step) return katas.find(({ slug }) => slug === step.id);
   return katas.filter(({ follows }) => !follows).sort(compareEffort)[0];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { checkGlossary, findTerm, requireTerm, termId, termSchema, type Term } from './glossary.ts';
+import { checkGlossary, findTerm, requireTerm, termId, termSchema, type GlossaryTerm } from './glossary.ts';
 
-const term = (name: string, rest: Partial<Term> = {}): Term => ({
+const term = (name: string, rest: Partial<GlossaryTerm> = {}): GlossaryTerm => ({
   term: name,
   aliases: [],
   means: 'Something that a lesson explains.',

@@ -23,7 +23,7 @@ export const termSchema = z.strictObject({
 });
 
 /** A term with its link ID and its source file. */
-export interface Term extends Omit<z.infer<typeof termSchema>, 'id' | 'lesson'> {
+export interface GlossaryTerm extends Omit<z.infer<typeof termSchema>, 'id' | 'lesson'> {
   id: string;
   file: string;
   /** Undefined for an included term whose lesson was left out. */
@@ -31,7 +31,7 @@ export interface Term extends Omit<z.infer<typeof termSchema>, 'id' | 'lesson'> 
   /** Set for a built-in term that came along with included material. */
   isIncluded?: boolean;
   /** The built-in terms whose place it takes. Included texts still use their names. */
-  replaces?: readonly Term[];
+  replaces?: readonly GlossaryTerm[];
 }
 
 /** A term's ID: its words in lower case, joined by hyphens. */
@@ -43,8 +43,8 @@ export const termId = (term: string): string =>
     .replaceAll(/^-|-$/g, '');
 
 /** Throws a `CourseError` for the first duplicate name, or reference to an unknown term or lesson. */
-export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<string>): void {
-  const names = new Map<string, Term>();
+export function checkGlossary(terms: readonly GlossaryTerm[], lessons: ReadonlySet<string>): void {
+  const names = new Map<string, GlossaryTerm>();
   for (const term of terms) {
     for (const name of namesOf(term)) {
       const other = names.get(name);
@@ -82,7 +82,7 @@ export function checkGlossary(terms: readonly Term[], lessons: ReadonlySet<strin
 }
 
 /** Finds a term by its ID, name or alias, in the singular or plural. */
-export function findTerm<T extends Term>(terms: readonly T[], words: string): T | undefined {
+export function findTerm<T extends GlossaryTerm>(terms: readonly T[], words: string): T | undefined {
   const wanted = normalise(words);
   const forms = new Set([
     wanted,
@@ -98,7 +98,7 @@ export function findTerm<T extends Term>(terms: readonly T[], words: string): T 
 }
 
 /** Like `findTerm`, but throws a `CourseError` that names `file` if there is no such term. */
-export function requireTerm<T extends Term>(terms: readonly T[], words: string, file: string): T {
+export function requireTerm<T extends GlossaryTerm>(terms: readonly T[], words: string, file: string): T {
   const term = findTerm(terms, words);
   if (term) return term;
   throw new CourseError(
@@ -111,7 +111,9 @@ const normalise = (words: string): string =>
   words.toLowerCase().replaceAll('’', "'").replaceAll(/\s+/g, ' ').trim();
 
 /** A term's name and aliases, as they are compared. */
-export const namesOf = ({ term, aliases }: Term): string[] => [...new Set([term, ...aliases].map(normalise))];
+export const namesOf = ({ term, aliases }: GlossaryTerm): string[] => [
+  ...new Set([term, ...aliases].map(normalise)),
+];
 
-const termError = ({ file, term }: Term, what: string, hint: string): CourseError =>
+const termError = ({ file, term }: GlossaryTerm, what: string, hint: string): CourseError =>
   new CourseError(`\`${file}\`, \`${term}\`: ${what}`, hint);

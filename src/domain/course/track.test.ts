@@ -3,7 +3,7 @@ import type { Kata } from '../kata/kata.ts';
 import { lesson, part } from './course-fixture.ts';
 import { orderLessons } from './lesson-order.ts';
 import { tracksSchema } from './track-schema.ts';
-import { positionsOf, resolveTracks, totalMinutes, type Track } from './track.ts';
+import { positionsOf, resolveTracks, totalMinutes, type CourseTrack } from './track.ts';
 
 const places = orderLessons(
   [part('a', { slug: 'one' }, { slug: 'two' })],
@@ -33,7 +33,7 @@ const queue = { kata: 'queue' };
 const outcome = 'Explain how a stack works.';
 const unit = (...steps: object[]) => ({ title: 'Stacks', outcome, steps });
 
-const resolve = (...entries: object[]): Track[] =>
+const resolve = (...entries: object[]): CourseTrack[] =>
   resolveTracks(
     tracksSchema.parse(
       entries.map((entry) => ({

@@ -46,7 +46,7 @@ export interface TrackUnit {
 }
 
 /** A recommended route through the course. */
-export interface Track extends Pick<TrackEntry, 'id' | 'title' | 'about'> {
+export interface CourseTrack extends Pick<TrackEntry, 'id' | 'title' | 'about'> {
   /** Without the optional ones. */
   steps: TrackStep[];
   units: TrackUnit[];
@@ -66,8 +66,8 @@ const file = '`content/tracks.json`';
  * Looks up the steps of each track. Throws a `CourseError` if an ID is used twice, or if a step is unknown, repeated
  * or placed before one of its prerequisites. A track may leave prerequisites out.
  */
-export function resolveTracks(entries: readonly TrackEntry[], course: CourseContents): Track[] {
-  const tracks: Track[] = [];
+export function resolveTracks(entries: readonly TrackEntry[], course: CourseContents): CourseTrack[] {
+  const tracks: CourseTrack[] = [];
   checkAll(
     entries.map((entry) => () => {
       if (tracks.some(({ id }) => id === entry.id))
@@ -78,7 +78,7 @@ export function resolveTracks(entries: readonly TrackEntry[], course: CourseCont
   return tracks;
 }
 
-function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: CourseContents): Track {
+function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: CourseContents): CourseTrack {
   const location = `${file}: the track \`${id}\``;
   const resolve = (step: StepEntry): TrackStep => resolveStep(step, course, location);
   const name = entry.weeks ? 'Week' : entry.days ? 'Day' : 'Unit';
@@ -114,7 +114,7 @@ function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: Course
 const findRepeated = (ids: readonly string[]): string | undefined =>
   ids.find((id, index) => ids.indexOf(id) !== index);
 
-function checkUnique({ units }: Track, location: string): void {
+function checkUnique({ units }: CourseTrack, location: string): void {
   const step = findRepeated(units.flatMap(allStepsOf).map(({ id }) => id));
   if (step) throw new CourseError(`${location} lists \`${step}\` twice`, 'Remove the duplicate.');
   const unit = findRepeated(units.flatMap(({ id, formerIds }) => [id, ...formerIds]));
@@ -201,7 +201,7 @@ export interface WayOn {
 
 /** A step's place on one track. */
 export interface TrackPosition {
-  track: Track;
+  track: CourseTrack;
   unit: TrackUnit;
   /** “Day 1, 5 of 11” or “Day 1, optional”. */
   label: string;
@@ -223,7 +223,11 @@ export function waysFrom(unit: TrackUnit, index: number): TrackPosition['ways'] 
 }
 
 /** The position of a step on each track that contains it. */
-export const positionsOf = (tracks: readonly Track[], kind: TrackStep['kind'], id: string): TrackPosition[] =>
+export const positionsOf = (
+  tracks: readonly CourseTrack[],
+  kind: TrackStep['kind'],
+  id: string,
+): TrackPosition[] =>
   tracks.flatMap((track): TrackPosition | [] => {
     const isStep = (each: TrackStep): boolean => each.kind === kind && each.id === id;
     const unit = track.units.find((each) => allStepsOf(each).some(isStep));

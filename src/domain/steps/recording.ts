@@ -48,7 +48,7 @@ export interface Frame {
 }
 
 /** The state before a line runs, as a function returns or throws, or on either side of an `await` or `yield`. */
-export interface Step {
+export interface RecordedStep {
   kind: 'line' | 'return' | 'throw' | 'pause' | 'resume';
   /** An index into the recording's `calls`. */
   call: number;
@@ -73,7 +73,7 @@ export interface Step {
 }
 
 /** A call that the test or the simulator made into the learner's code. The steps of asynchronous calls may interleave. */
-export interface Call {
+export interface RecordedCall {
   /** As in `cache.get('a')`. */
   text: string;
   /** Its position among all calls of the failing case, from 0. A gap means that calls were left out. */
@@ -91,7 +91,7 @@ export interface Call {
 }
 
 /** A call that a handler made to a store or an external service. */
-export interface StoreCall extends Pick<Call, 'text' | 'number' | 'outcome' | 'hasThrown'> {
+export interface StoreCall extends Pick<RecordedCall, 'text' | 'number' | 'outcome' | 'hasThrown'> {
   line?: number;
   /** The index of the step that made it, if that was recorded. */
   step?: number;
@@ -110,10 +110,10 @@ export interface HandlerSummary {
 export interface Recording {
   /** Set if the only call is a run of a handler. */
   handler?: HandlerSummary;
-  calls: Call[];
+  calls: RecordedCall[];
   /** The number of calls in the failing case, including those that were left out. */
   callCount: number;
-  steps: Step[];
+  steps: RecordedStep[];
   /** The index of the step to show first. */
   openAt: number;
   /** Set if the call of the last step did not return and was stopped. */
@@ -129,7 +129,7 @@ export interface Recording {
 }
 
 /** Where the learner has left the stepper. */
-export type Bookmark = Pick<Call, 'text' | 'number' | 'node' | 'at'>;
+export type Bookmark = Pick<RecordedCall, 'text' | 'number' | 'node' | 'at'>;
 
 /** Says why a test cannot be stepped through. */
 export interface NoRecording {

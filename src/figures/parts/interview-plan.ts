@@ -20,7 +20,7 @@ const plan = [
   },
 ] as const;
 
-interface Step {
+interface InterviewStep {
   name: string;
   goal: string;
   /** In whole minutes from the start. */
@@ -29,7 +29,7 @@ interface Step {
 }
 
 /** Scales the steps to an interview of the given length. */
-export function scheduleSteps(minutes: number): Step[] {
+export function scheduleSteps(minutes: number): InterviewStep[] {
   const scaled = (end: number) => Math.round((end * minutes) / 45);
   return plan.map(({ name, goal, end }, index) => ({
     name,

@@ -1,6 +1,6 @@
 import type { Failure } from '../../domain/report.ts';
 import type { Measurement, RunConfig } from '../../lab/engine/measure.ts';
-import { loopTag, type Replay, type ReplayConfig } from '../../lab/handlers/console/actions.ts';
+import { loopTag, type ConsoleReplay, type ReplayConfig } from '../../lab/handlers/console/actions.ts';
 import type { FollowUpJob, FollowUpName, FollowUpResult } from '../../lab/handlers/follow-ups.ts';
 import { handlersFile, lineTag } from '../../lab/handlers/trail.ts';
 import { tagCalls } from '../compile/tag-calls.ts';
@@ -48,12 +48,12 @@ export async function replayInSandbox(
   run: ReplayConfig,
   runtime: Runtime,
   signal?: AbortSignal,
-): Promise<Replay | (HandlerFailure & { action: number | undefined })> {
+): Promise<ConsoleReplay | (HandlerFailure & { action: number | undefined })> {
   let action: number | undefined;
   const onProgress = (index: number): void => {
     action = index;
   };
-  const end = await callEngine<Replay>('replayActions', engine, run, runtime, { signal, onProgress });
+  const end = await callEngine<ConsoleReplay>('replayActions', engine, run, runtime, { signal, onProgress });
   return 'failure' in end ? { ...end, action } : end;
 }
 

@@ -5,9 +5,9 @@ import type { PlainData } from '../../kit/sim/plain.ts';
 import type { Run } from '../../kit/sim/run.ts';
 import type { Schedule } from '../../kit/sim/schedule.ts';
 import { simulate, startWorld } from '../../kit/sim/world.ts';
-import type { Connection } from './connection.ts';
+import type { ProgramConnection } from './connection.ts';
 import { firstDifference } from './determinism.ts';
-import type { Fields, NodeEvent } from './protocol.ts';
+import type { ProtocolFields, ProtocolEvent } from './protocol.ts';
 import { excerpt, readNodeReply, toException } from './replies.ts';
 
 /** A check throws if it fails. What it returns must be the same in every process. */
@@ -19,7 +19,7 @@ export interface ConformanceCheck {
 type Example = ProgramInterface['example'];
 
 /** The options that make each query return its answer: `ring.getN` becomes `{ ring: { getN } }`. */
-const answering = ({ answers = {} }: Example): Fields => {
+const answering = ({ answers = {} }: Example): ProtocolFields => {
   const options: Record<string, unknown> = {};
   for (const [path, answer] of Object.entries(answers)) {
     const names = path.split('.');
@@ -29,10 +29,10 @@ const answering = ({ answers = {} }: Example): Fields => {
   return options;
 };
 
-const clusterOf = (example: Example, standIns: Fields): Cluster => ({
+const clusterOf = (example: Example, standIns: ProtocolFields): Cluster => ({
   create: (env) => {
     const { kind, options } = example.nodes[env.id] as Example['nodes'][string];
-    const Node = standIns[kind] as new (env: Env, options: Fields) => SimNode;
+    const Node = standIns[kind] as new (env: Env, options: ProtocolFields) => SimNode;
     return new Node(env, { ...options, ...answering(example) });
   },
   observe: (node) => ({ ...node }),
@@ -72,15 +72,15 @@ function eventsOf({ failure, trace }: Run): unknown {
 
 export function conformanceChecks(
   declared: ProgramInterface,
-  standIns: Fields,
-  connection: Connection,
+  standIns: ProtocolFields,
+  connection: ProgramConnection,
 ): ConformanceCheck[] {
   const { example } = declared;
   const run = (of: Example, schedule: Schedule): unknown =>
     eventsOf(simulate(clusterOf(of, standIns), schedule, { trace: true }));
 
   /** Starts the example's first node outside the simulator, with more fields than the protocol has. */
-  const startWith = (extra: Fields): void => {
+  const startWith = (extra: ProtocolFields): void => {
     const [id = '', ...peers] = Object.keys(example.nodes);
     const { kind, options: given } = example.nodes[id] as Example['nodes'][string];
     const instance = connection.newInstance();
@@ -96,7 +96,7 @@ export function conformanceChecks(
       options,
       storage: {},
     };
-    const event: NodeEvent = { event: 'start', ...fields, ...extra };
+    const event: ProtocolEvent = { event: 'start', ...fields, ...extra };
     const reply = connection.exchange(event, ({ query }) => example.answers?.[query]);
     connection.end(instance);
     if (reply['error']) throw toException(reply['error']);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { Connection, describeEvent, NoReplyError } from './connection.ts';
+import { ProgramConnection, describeEvent, NoReplyError } from './connection.ts';
 
 const call = { event: 'call', name: 'get', arguments: {} } as const;
 
 /** A program that greets, and then writes these lines. */
-function program(...replies: string[]): { connection: Connection; sent: unknown[]; logged: string[] } {
+function program(...replies: string[]): { connection: ProgramConnection; sent: unknown[]; logged: string[] } {
   const lines = ['{"protocol":1}', ...replies];
   const logs = ['one\r\ntwo\n'];
   const sent: unknown[] = [];
@@ -15,7 +15,7 @@ function program(...replies: string[]): { connection: Connection; sent: unknown[
     takeLog: () => logs.shift() ?? '',
   };
   return {
-    connection: new Connection(channel, 'cache', { onLog: (line) => logged.push(line) }),
+    connection: new ProgramConnection(channel, 'cache', { onLog: (line) => logged.push(line) }),
     sent,
     logged,
   };

@@ -1,10 +1,10 @@
 import {
   protocolVersion,
   type CallEvent,
-  type Fields,
+  type ProtocolFields,
   type Hello,
   type HostLine,
-  type NodeEvent,
+  type ProtocolEvent,
   type Query,
 } from './protocol.ts';
 import { excerpt, parseLine, ProtocolError, typeOf } from './replies.ts';
@@ -12,7 +12,7 @@ import { excerpt, parseLine, ProtocolError, typeOf } from './replies.ts';
 /** A blocking transport to a program. The simulator is synchronous, so it cannot await a reply. */
 export interface Channel {
   /** A program in this process has finished its turn when this returns, and passes its queries to `respond`. */
-  write(text: string, respond?: (query: Fields) => HostLine): void;
+  write(text: string, respond?: (query: ProtocolFields) => HostLine): void;
   /** The next line; undefined at the end of the output. Throws if the line is too long. */
   readLine(): string | undefined;
   /** What the program has written to its standard error since the previous call. */
@@ -29,7 +29,7 @@ export interface ConnectionHooks {
 /** Answers a query. Throws a `ProtocolError` for one that it does not know. */
 export type Answerer = (query: Query) => unknown;
 
-type Asked = Hello | NodeEvent | CallEvent;
+type Asked = Hello | ProtocolEvent | CallEvent;
 
 /** How the error for a program that stopped replying begins. Only its parent process knows the cause. */
 export const stoppedReplying = 'The program stopped replying';
@@ -60,7 +60,7 @@ export function describeEvent(event: Asked): string {
 }
 
 /** A line without the field that every reply to this event has is stray output, even if it is JSON. */
-const isReplyTo = ({ event }: Asked, line: Fields): boolean => {
+const isReplyTo = ({ event }: Asked, line: ProtocolFields): boolean => {
   if (event === 'hello') return 'protocol' in line;
   return 'error' in line || (event === 'new' || event === 'call' ? 'result' in line : 'effects' in line);
 };
@@ -70,7 +70,7 @@ const noQueries: Answerer = ({ query }) => {
 };
 
 /** The host's side of the conversation with one program. */
-export class Connection {
+export class ProgramConnection {
   /** Replaceable, so that recorded lines can be played back. */
   channel: Channel;
   readonly #kata: string;
@@ -102,12 +102,12 @@ export class Connection {
   }
 
   /** Sends an event, answers the program's queries, and returns its reply. */
-  exchange(event: Asked, answer: Answerer = noQueries): Fields {
+  exchange(event: Asked, answer: Answerer = noQueries): ProtocolFields {
     if (!this.#hasGreeted) this.greet();
     let failed: { error: unknown } | undefined;
-    const respond = ({ query, arguments: given }: Fields): HostLine => {
+    const respond = ({ query, arguments: given }: ProtocolFields): HostLine => {
       try {
-        const named = typeOf(given) === 'object' ? (given as Fields) : {};
+        const named = typeOf(given) === 'object' ? (given as ProtocolFields) : {};
         return { event: 'answer', result: answer({ query: String(query), arguments: named }) ?? null };
       } catch (error) {
         failed ??= { error };
@@ -121,7 +121,7 @@ export class Connection {
     return line;
   }
 
-  #roundTrip(sent: HostLine, event: Asked, respond?: (query: Fields) => HostLine): Fields {
+  #roundTrip(sent: HostLine, event: Asked, respond?: (query: ProtocolFields) => HostLine): ProtocolFields {
     const lines = `${this.#unsent}${JSON.stringify(sent)}\n`;
     this.#unsent = '';
     this.channel.write(lines, respond);

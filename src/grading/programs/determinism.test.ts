@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Failure } from '../../domain/report.ts';
-import { Connection } from './connection.ts';
+import { ProgramConnection } from './connection.ts';
 import { DeterminismCheck } from './determinism.ts';
-import type { NodeEvent, NodeReply } from './protocol.ts';
+import type { ProtocolEvent, NodeReply } from './protocol.ts';
 
-const start: Extract<NodeEvent, { event: 'start' }> = {
+const start: Extract<ProtocolEvent, { event: 'start' }> = {
   event: 'start',
   kind: 'node',
   id: 'n1',
@@ -24,7 +24,7 @@ function repeat(first: NodeReply, later: NodeReply[], hasCrashed = false): Failu
   const check = new DeterminismCheck();
   const record = check.watch('n1', hasCrashed, () => 7);
   record({ ...start, restart: hasCrashed }, first, () => null);
-  return check.repeat(new Connection(channel, 'gossip', { onLog() {} }));
+  return check.repeat(new ProgramConnection(channel, 'gossip', { onLog() {} }));
 }
 
 it('accepts the same reply, and does not compare errors', () => {

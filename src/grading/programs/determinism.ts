@@ -1,12 +1,12 @@
 /** Finds nondeterminism by giving a program the same events twice. */
 import type { Failure } from '../../domain/report.ts';
 import { samePlain, type PlainData } from '../../kit/sim/plain.ts';
-import { describeEvent, type Answerer, type Connection } from './connection.ts';
-import type { Fields, NodeEvent, NodeReply } from './protocol.ts';
+import { describeEvent, type Answerer, type ProgramConnection } from './connection.ts';
+import type { ProtocolFields, ProtocolEvent, NodeReply } from './protocol.ts';
 import { excerpt, typeOf } from './replies.ts';
 
 interface Turn {
-  readonly event: NodeEvent;
+  readonly event: ProtocolEvent;
   readonly reply: NodeReply;
   readonly answer: Answerer;
 }
@@ -30,8 +30,8 @@ export function firstDifference(one: unknown, other: unknown, path = ''): string
   if (samePlain(one, other as PlainData)) return undefined;
   const type = typeOf(one);
   if (type !== typeOf(other) || (type !== 'object' && type !== 'array')) return path;
-  const left = one as Fields;
-  const right = other as Fields;
+  const left = one as ProtocolFields;
+  const right = other as ProtocolFields;
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
     const inner = type === 'array' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`;
     const found = firstDifference(left[key], right[key], inner);
@@ -49,7 +49,11 @@ const memoryAdvice =
   'This node had restarted after a crash, and was repeated without its life before the crash. Only its storage ' +
   'may survive a crash: does it keep anything in a global or static variable? ';
 
-function failureOf({ node, seed, hasCrashed, turns }: Recording, index: number, second: Fields): Failure {
+function failureOf(
+  { node, seed, hasCrashed, turns }: Recording,
+  index: number,
+  second: ProtocolFields,
+): Failure {
   const { event, reply } = turns[index] as Turn;
   const path = firstDifference(reply, second) ?? '';
   const effect = /^effects\[(\d+)/.exec(path)?.[1];
@@ -82,7 +86,7 @@ export class DeterminismCheck {
     node: string,
     hasCrashed: boolean,
     seedOf: () => number,
-  ): (...turn: [NodeEvent, NodeReply, Answerer]) => void {
+  ): (...turn: [ProtocolEvent, NodeReply, Answerer]) => void {
     const group = hasCrashed ? 'restarted' : 'started';
     let turns: Turn[] | undefined;
     if (this.#allowance[group] > 0) {
@@ -100,7 +104,7 @@ export class DeterminismCheck {
   }
 
   /** Repeats each recording in a new instance. Returns the first difference, if there is one. */
-  repeat(connection: Connection): Failure | undefined {
+  repeat(connection: ProgramConnection): Failure | undefined {
     for (const recording of this.#recordings) {
       const [first] = recording.turns;
       if (first?.event.event === 'start' && recording.hasCrashed) {

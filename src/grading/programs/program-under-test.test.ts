@@ -3,7 +3,7 @@ import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
 import { testCase } from '../../kit/test-case.ts';
 import type { ConformanceCheck } from './conformance.ts';
 import { connectProgram } from './program-under-test.ts';
-import type { HostLine, NodeEvent } from './protocol.ts';
+import type { HostLine, ProtocolEvent } from './protocol.ts';
 
 const declared = {
   nodes: { Counter: { state: { count: 'number' } } },
@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 
 /** Connects a program that reports `count` in each turn, and is silent if there is none. */
-function connect(count: (event: NodeEvent) => number | undefined) {
+function connect(count: (event: ProtocolEvent) => number | undefined) {
   const replies: string[] = [];
   const live = new Set<number>();
   const handle = (event: HostLine): void => {
@@ -45,7 +45,7 @@ function connect(count: (event: NodeEvent) => number | undefined) {
 }
 
 it('passes a correct program, and ends all its instances', () => {
-  const count = vi.fn<(event: NodeEvent) => number>(() => 0);
+  const count = vi.fn<(event: ProtocolEvent) => number>(() => 0);
   const { program, runChecks, live } = connect(count);
   runChecks();
   expect(count.mock.calls[0]).toMatchObject([{ event: 'start', restart: false }]);

@@ -2,7 +2,7 @@
 import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
 import type { Failure } from '../../domain/report.ts';
 import { earlyFailureHook } from '../../kit/early-failure.ts';
-import type { Simulation } from '../../kit/sim/engine/simulation.ts';
+import type { ClusterSimulation } from '../../kit/sim/engine/simulation.ts';
 import { formatTrace } from '../../kit/sim/format-trace.ts';
 import { formatSchedule } from '../../kit/sim/schedule.ts';
 import { abridge, STORY_SIZES } from '../../kit/sim/search/report-violation.ts';
@@ -11,7 +11,7 @@ import { simulate } from '../../kit/sim/world.ts';
 import { testCase, type ActiveRun } from '../../kit/test-case.ts';
 import { wording } from '../../kit/wording.ts';
 import { conformanceChecks } from './conformance.ts';
-import { Connection, type Channel } from './connection.ts';
+import { ProgramConnection, type Channel } from './connection.ts';
 import { DeterminismCheck } from './determinism.ts';
 import { parseLine } from './replies.ts';
 import { createStandIns, type NodeContext } from './stand-ins.ts';
@@ -46,7 +46,7 @@ export function connectProgram(
   channel: Channel,
   exit: () => void,
 ): ProgramUnderTest {
-  const membersOf = new WeakMap<Simulation, Members>();
+  const membersOf = new WeakMap<ClusterSimulation, Members>();
   const simulations: Members[] = [];
   const objects: number[] = [];
   let determinism = new DeterminismCheck();
@@ -117,14 +117,14 @@ export function connectProgram(
   const onLog = (line: string): void => {
     if (!isRepeating) console.log(line);
   };
-  const connection: Connection = new Connection(recorded, kata, { onLog, onLost });
+  const connection: ProgramConnection = new ProgramConnection(recorded, kata, { onLog, onLost });
 
   const end = (members: Members): void => {
     members.isEnded = true;
     for (const instance of members.instances.values()) connection.end(instance);
   };
 
-  const join = (sim: Simulation): Members => {
+  const join = (sim: ClusterSimulation): Members => {
     const members = { instances: new Map<string, number>(), isEnded: false };
     membersOf.set(sim, members);
     if (simulations.push(members) > maxSimulations) end(simulations.shift() as Members);

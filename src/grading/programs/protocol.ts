@@ -5,7 +5,7 @@ export const protocolVersion = 1;
 /** The longest line that a program may write, in bytes. */
 export const maxLineBytes = 16 * 1_048_576;
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type ProtocolFields = Readonly<Record<string, unknown>>;
 
 /** An event for a node, without the fields that all of them have. */
 export type NodeEventBody =
@@ -16,20 +16,25 @@ export type NodeEventBody =
       readonly peers: readonly string[];
       readonly restart: boolean;
       readonly seed: number;
-      readonly options: Fields;
-      readonly storage: Fields;
+      readonly options: ProtocolFields;
+      readonly storage: ProtocolFields;
     }
   | { readonly event: 'receive'; readonly from: string; readonly message: unknown }
   | { readonly event: 'timer'; readonly name: string }
   | { readonly event: 'request'; readonly request: unknown; readonly number: number };
 
 /** An event that a program replies to with a `NodeReply`. */
-export type NodeEvent = NodeEventBody & { readonly instance: number; readonly now: number };
+export type ProtocolEvent = NodeEventBody & { readonly instance: number; readonly now: number };
 
 /** An event that a program replies to with a `CallReply`. */
 export type CallEvent =
   | { readonly event: 'new'; readonly instance: number; readonly kind: string }
-  | { readonly event: 'call'; readonly instance?: number; readonly name: string; readonly arguments: Fields };
+  | {
+      readonly event: 'call';
+      readonly instance?: number;
+      readonly name: string;
+      readonly arguments: ProtocolFields;
+    };
 
 export interface Hello {
   readonly event: 'hello';
@@ -40,12 +45,12 @@ export interface Hello {
 /** A line from the host. */
 export type HostLine =
   | Hello
-  | NodeEvent
+  | ProtocolEvent
   | CallEvent
   | { readonly event: 'end'; readonly instance: number }
   | { readonly event: 'answer'; readonly result?: unknown; readonly error?: string };
 
-export type Effect =
+export type ProtocolEffect =
   | { readonly effect: 'send'; readonly to: string; readonly message: unknown }
   | { readonly effect: 'setTimer'; readonly name: string; readonly ms: number }
   | { readonly effect: 'clearTimer'; readonly name: string }
@@ -70,8 +75,8 @@ export interface Splice {
 }
 
 export interface NodeReply {
-  readonly effects: readonly Effect[];
-  readonly state?: Fields | null;
+  readonly effects: readonly ProtocolEffect[];
+  readonly state?: ProtocolFields | null;
   readonly splice?: Readonly<Record<string, Splice>> | null;
   readonly error?: ReportedError | null;
 }
@@ -84,5 +89,5 @@ export interface CallReply {
 /** A call of one of the host's functions, in the middle of a turn. */
 export interface Query {
   readonly query: string;
-  readonly arguments: Fields;
+  readonly arguments: ProtocolFields;
 }

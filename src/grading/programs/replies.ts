@@ -1,7 +1,7 @@
 /** Checks of the lines that a program writes. Each error names the field and what it must be. */
 import { truncate } from '../../domain/text.ts';
 import { wording } from '../../kit/wording.ts';
-import type { Effect, Fields, NodeReply, ReportedError } from './protocol.ts';
+import type { ProtocolEffect, ProtocolFields, NodeReply, ReportedError } from './protocol.ts';
 
 /** A reply that the protocol does not allow. The conversation can continue after it. */
 export class ProtocolError extends Error {
@@ -37,16 +37,16 @@ export function requireType(value: unknown, type: string, what: string): void {
 }
 
 /** The object on a line; undefined if the line is anything else. */
-export function parseLine(line: string): Fields | undefined {
+export function parseLine(line: string): ProtocolFields | undefined {
   try {
     const value: unknown = JSON.parse(line.trim());
-    return typeOf(value) === 'object' ? (value as Fields) : undefined;
+    return typeOf(value) === 'object' ? (value as ProtocolFields) : undefined;
   } catch {
     return undefined;
   }
 }
 
-const effectTypes: Record<Effect['effect'], Record<string, string>> = {
+const effectTypes: Record<ProtocolEffect['effect'], Record<string, string>> = {
   send: { to: 'string', message: 'any JSON' },
   setTimer: { name: 'string', ms: 'number' },
   clearTimer: { name: 'string' },
@@ -63,7 +63,7 @@ const effectFields = new Map<unknown, (readonly [field: string, type: string, wh
   ]),
 );
 
-function checkEffect(effect: Fields | null): void {
+function checkEffect(effect: ProtocolFields | null): void {
   const fields = effectFields.get(effect?.['effect']);
   if (!fields || !effect) {
     const known = Object.keys(effectTypes).join(', ');
@@ -75,10 +75,10 @@ function checkEffect(effect: Fields | null): void {
 }
 
 /** Checks the reply to a node's event, except for the kata's own fields in its state. */
-export function readNodeReply(reply: Fields): NodeReply {
+export function readNodeReply(reply: ProtocolFields): NodeReply {
   const { effects, state, splice } = reply;
   requireType(effects, 'array', 'the reply’s `effects`');
-  for (const effect of effects as (Fields | null)[]) checkEffect(effect);
+  for (const effect of effects as (ProtocolFields | null)[]) checkEffect(effect);
   requireType(state ?? null, 'object or null', 'the reply’s `state`');
   requireType(splice ?? null, 'object or null', 'the reply’s `splice`');
   return reply as unknown as NodeReply;

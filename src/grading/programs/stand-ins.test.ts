@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
 import type { SimNode } from '../../kit/sim/node.ts';
-import { Connection } from './connection.ts';
+import { ProgramConnection } from './connection.ts';
 import { createStandIns } from './stand-ins.ts';
 
 const declared = {
@@ -12,9 +12,13 @@ type Replica = Required<SimNode> & { log: number[]; get(key: string): number };
 
 function start(replies: object[], send: () => void = vi.fn()): Replica {
   const lines = [{ protocol: 1 }, ...replies].map((line) => JSON.stringify(line));
-  const connection = new Connection({ write() {}, readLine: () => lines.shift(), takeLog: () => '' }, 'log', {
-    onLog() {},
-  });
+  const connection = new ProgramConnection(
+    { write() {}, readLine: () => lines.shift(), takeLog: () => '' },
+    'log',
+    {
+      onLog() {},
+    },
+  );
   const Class = createStandIns(declared, connection, { onNode: () => ({ storage: {} }) })['Replica'] as new (
     env: object,
   ) => Replica;

@@ -2,19 +2,27 @@
 import type { NodeInterface, ProgramInterface } from '../../domain/kata/program-interface.ts';
 import type { Env, SimNode } from '../../kit/sim/node.ts';
 import { inLanguage } from '../../kit/wording.ts';
-import type { Answerer, Connection } from './connection.ts';
-import type { CallEvent, Effect, Fields, NodeEvent, NodeEventBody, NodeReply, Splice } from './protocol.ts';
+import type { Answerer, ProgramConnection } from './connection.ts';
+import type {
+  CallEvent,
+  ProtocolEffect,
+  ProtocolFields,
+  ProtocolEvent,
+  NodeEventBody,
+  NodeReply,
+  Splice,
+} from './protocol.ts';
 import { excerpt, ProtocolError, readNodeReply, requireType, toException } from './replies.ts';
 
 /** What the surroundings of a node know when it starts. */
 export interface NodeContext {
   /** Everything on its disk, which an `Env` cannot list. */
-  readonly storage: Fields;
+  readonly storage: ProtocolFields;
   /** Whether it has run before. A suite may call `start` after a crash too. */
   readonly hasCrashed?: boolean;
   /** Called before each turn. It may throw. */
   readonly beforeTurn?: () => void;
-  readonly afterTurn?: (event: NodeEvent, reply: NodeReply, answer: Answerer) => void;
+  readonly afterTurn?: (event: ProtocolEvent, reply: NodeReply, answer: Answerer) => void;
 }
 
 /** Where the stand-ins run: in a test, or in a real cluster. It ends the instances that it is told of. */
@@ -27,14 +35,14 @@ type Signatures = Readonly<Record<string, readonly string[]>>;
 
 /** Answers a query such as `ring.getN` by calling the function at that path in `scope`. */
 const answererOf =
-  (scope: Fields, queries: Signatures = {}): Answerer =>
+  (scope: ProtocolFields, queries: Signatures = {}): Answerer =>
   ({ query, arguments: given }) => {
     const parameters = Object.hasOwn(queries, query) ? queries[query] : undefined;
     if (!parameters) throw new ProtocolError(`the query ${excerpt(query)} is not available in this turn`);
     for (const name of parameters)
       requireType(given[name], 'any JSON', `\`${name}\` of the query \`${query}\``);
     const path = query.split('.');
-    const owner = path.slice(0, -1).reduce((at, name) => at[name] as Fields, scope);
+    const owner = path.slice(0, -1).reduce((at, name) => at[name] as ProtocolFields, scope);
     const target = owner[path.at(-1) as string] as (...values: unknown[]) => unknown;
     return target.apply(
       owner,
@@ -43,12 +51,12 @@ const answererOf =
   };
 
 /** The fields that can be sent: those that queries refer to stay with the host. */
-const withoutQueried = (fields: Fields, queries: Signatures = {}): Fields => {
+const withoutQueried = (fields: ProtocolFields, queries: Signatures = {}): ProtocolFields => {
   const queried = Object.keys(queries).map((path) => path.split('.')[0]);
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !queried.includes(name)));
 };
 
-function perform(env: Env, effect: Effect): void {
+function perform(env: Env, effect: ProtocolEffect): void {
   switch (effect.effect) {
     case 'send':
       return env.send(effect.to, effect.message);
@@ -78,12 +86,12 @@ function spliced(name: string, items: unknown, change: Splice | null): unknown[]
   );
 }
 
-type NodeClass = new (env: Env, options?: Fields) => SimNode;
+type NodeClass = new (env: Env, options?: ProtocolFields) => SimNode;
 
 function nodeClass(
   kind: string,
   declared: NodeInterface,
-  connection: Connection,
+  connection: ProgramConnection,
   around: Surroundings,
 ): NodeClass {
   const { state = {}, lookups = {}, queries } = declared;
@@ -95,7 +103,7 @@ function nodeClass(
 
   return class ProgramNode implements SimNode {
     readonly #env: Env;
-    readonly #options: Fields;
+    readonly #options: ProtocolFields;
     readonly #answer: Answerer;
     readonly #tables: Record<string, unknown> = {};
     #instance = 0;
@@ -104,12 +112,12 @@ function nodeClass(
     static {
       for (const [name, absent] of Object.entries(lookups))
         Reflect.set(this.prototype, name, function (this: ProgramNode, key: string): unknown {
-          const table = this.#tables[name] as Fields;
+          const table = this.#tables[name] as ProtocolFields;
           return Object.hasOwn(table, key) ? table[key] : absent;
         });
     }
 
-    constructor(env: Env, options: Fields = {}) {
+    constructor(env: Env, options: ProtocolFields = {}) {
       this.#env = env;
       this.#options = { ...declared.options, ...withoutQueried(options, queries) };
       this.#answer = answererOf(options, queries);
@@ -147,7 +155,7 @@ function nodeClass(
       this.#turn({ ...body, instance: this.#instance, now: this.#env.now() });
     }
 
-    #turn(event: NodeEvent): void {
+    #turn(event: ProtocolEvent): void {
       this.#context?.beforeTurn?.();
       const line = connection.exchange(event, this.#answer);
       const reply = readNodeReply(line['error'] ? { effects: [], ...line } : line);
@@ -184,16 +192,16 @@ function nodeClass(
 /** The stand-ins for everything that `declared` lists, by name. */
 export function createStandIns(
   declared: ProgramInterface,
-  connection: Connection,
+  connection: ProgramConnection,
   around: Surroundings,
-): Fields {
+): ProtocolFields {
   const instances = new WeakMap<object, number>();
   const call = (event: CallEvent, answer?: Answerer): unknown => {
     const { result, error } = connection.exchange(event, answer);
     if (error) throw Object.assign(toException(error), { rootCause: event.event === 'new' });
     return result;
   };
-  const named = (parameters: readonly string[], values: readonly unknown[]): Fields =>
+  const named = (parameters: readonly string[], values: readonly unknown[]): ProtocolFields =>
     Object.fromEntries(parameters.map((name, i) => [name, instances.get(values[i] as object) ?? values[i]]));
 
   const standIns: Record<string, unknown> = {};

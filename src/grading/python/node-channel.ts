@@ -1,11 +1,11 @@
 import type { Channel } from '../programs/connection.ts';
-import type { Fields, HostLine } from '../programs/protocol.ts';
+import type { ProtocolFields, HostLine } from '../programs/protocol.ts';
 
 /** The most output that one turn of a node keeps, in characters. */
 const maxTurnLog = 6_000;
 
 interface Turn {
-  respond: ((query: Fields) => HostLine) | undefined;
+  respond: ((query: ProtocolFields) => HostLine) | undefined;
   log: string;
 }
 
@@ -38,7 +38,7 @@ export function createNodeChannel(receive: (lines: string) => string): NodeChann
       log = '';
       return taken;
     },
-    answer: (query) => JSON.stringify(turn?.respond?.(JSON.parse(query) as Fields)),
+    answer: (query) => JSON.stringify(turn?.respond?.(JSON.parse(query) as ProtocolFields)),
     print(line) {
       if (!turn) console.log(line);
       else if (turn.log.length < maxTurnLog) turn.log += `${line.slice(0, maxTurnLog)}\n`;

@@ -1,7 +1,7 @@
 import { assert, expect, it } from 'vitest';
 import { once } from '../../domain/once.ts';
 import type { Failure } from '../../domain/report.ts';
-import type { ObjectState, Recording, Step, Value } from '../../domain/steps/recording.ts';
+import type { ObjectState, Recording, RecordedStep, Value } from '../../domain/steps/recording.ts';
 import { grade } from '../core/grade.ts';
 import { recordSteps } from '../steps/record-steps.ts';
 import { ownSuites } from '../verdict/submission.ts';
@@ -111,14 +111,14 @@ async function record(stage: string, title: string, known?: Failure): Promise<Re
 
 const all = once(() => record('subject', 'all'));
 
-async function callOf(start: string): Promise<{ outcome: string | undefined; steps: Step[] }> {
+async function callOf(start: string): Promise<{ outcome: string | undefined; steps: RecordedStep[] }> {
   const { calls, steps } = await all();
   const index = calls.findIndex(({ text }) => text.startsWith(start));
   return { outcome: calls[index]?.outcome, steps: steps.filter(({ call }) => call === index) };
 }
 
 /** The variables at the last of these steps, each as text. */
-function variablesAfter(steps: Step[]): Record<string, string> {
+function variablesAfter(steps: RecordedStep[]): Record<string, string> {
   const objects: Record<number, ObjectState> = {};
   for (const step of steps) Object.assign(objects, step.objects);
   const show = (value: Value): string => {

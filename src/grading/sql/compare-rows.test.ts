@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { compareRows, type Table } from './compare-rows.ts';
+import { compareRows, type ResultTable } from './compare-rows.ts';
 
 /** Reads `a b / 1 2 / 3 -`, where a dash is NULL. Only a column named `text` is not numeric. */
-function table(text: string): Table {
+function table(text: string): ResultTable {
   const [names = [], ...lines] = text.split(' / ').map((line) => line.split(' '));
   const rows = lines.map((line) => line.map((value) => (value === '-' ? null : value)));
   return {

@@ -1,11 +1,11 @@
 import { plural } from '../../domain/text.ts';
-import type { Row, StatementResult } from './job.ts';
+import type { SqlRow, StatementResult } from './job.ts';
 
-export type Table = Pick<StatementResult, 'columns' | 'rows' | 'rowCount'>;
+export type ResultTable = Pick<StatementResult, 'columns' | 'rows' | 'rowCount'>;
 
 interface Column {
   name: string;
-  values: Row;
+  values: SqlRow;
 }
 
 /**
@@ -13,8 +13,8 @@ interface Column {
  * `isExact`, the order and the names of columns do not matter, and neither do extra columns.
  */
 export function compareRows(
-  expected: Table,
-  actual: Table,
+  expected: ResultTable,
+  actual: ResultTable,
   { isOrdered, isExact }: { isOrdered: boolean; isExact: boolean },
 ): string | undefined {
   const wanted = columnsOf(expected, isExact);
@@ -42,7 +42,7 @@ export function compareRows(
   return describeReplacement(wanted, closest);
 }
 
-function columnsOf({ columns = [], rows }: Table, isExact: boolean): Column[] {
+function columnsOf({ columns = [], rows }: ResultTable, isExact: boolean): Column[] {
   return columns.map(({ name, isNumeric }, index) => {
     const values = rows.map((row) => row[index] ?? null);
     return { name, values: isNumeric && !isExact ? values.map(withoutTrailingZeros) : values };

@@ -1,7 +1,7 @@
 import { PGlite, protocol } from '@electric-sql/pglite';
 import { unzipSync } from 'fflate';
 import { truncate } from '../../domain/text.ts';
-import type { Row, StatementResult } from './job.ts';
+import type { SqlRow, StatementResult } from './job.ts';
 import { splitStatements, type Statement } from './statements.ts';
 
 /** Output beyond these limits is dropped as it arrives, so that a huge result cannot exhaust the memory. */
@@ -39,7 +39,7 @@ export async function runScript(
 }
 
 /** All rows that the statements of a script return. */
-export async function rowsOf(database: PGlite, script: string): Promise<Row[]> {
+export async function rowsOf(database: PGlite, script: string): Promise<SqlRow[]> {
   const results = await runScript(database, script, { maxRows: Infinity, maxValueLength: Infinity });
   return results.flatMap(({ rows }) => rows);
 }
@@ -79,7 +79,7 @@ function requestFor({ text, input }: Statement): Uint8Array {
   return Uint8Array.from([...query, ...data, ...serialize.copyDone()]);
 }
 
-function addRow(result: StatementResult, row: Row, { maxRows, maxValueLength }: Limits): void {
+function addRow(result: StatementResult, row: SqlRow, { maxRows, maxValueLength }: Limits): void {
   result.rowCount += 1;
   if (result.rowCount <= maxRows)
     result.rows.push(row.map((value) => value && shorten(value, maxValueLength)));

@@ -1,16 +1,20 @@
 import { expect, it } from 'vitest';
 import { findFault } from './find-fault.ts';
-import type { CheckRun, Outcome, SqlGoal } from './job.ts';
+import type { CheckRun, StatementOutcome, SqlGoal } from './job.ts';
 
-const inserted: Outcome = { tag: 'INSERT 0 1', rows: [], rowCount: 0, isOrdered: false };
-const selected: Outcome = { ...inserted, tag: 'SELECT 0', columns: [{ name: 'id', isNumeric: true }] };
-const rejected = (code: string): Outcome => ({
+const inserted: StatementOutcome = { tag: 'INSERT 0 1', rows: [], rowCount: 0, isOrdered: false };
+const selected: StatementOutcome = {
+  ...inserted,
+  tag: 'SELECT 0',
+  columns: [{ name: 'id', isNumeric: true }],
+};
+const rejected = (code: string): StatementOutcome => ({
   ...inserted,
   error: { code, message: 'no', notes: [], offset: 0 },
 });
 
 function reasonFor(
-  step: Outcome,
+  step: StatementOutcome,
   changes: Partial<CheckRun>,
   goal: Partial<SqlGoal> = {},
 ): string | undefined {
@@ -31,7 +35,7 @@ function reasonFor(
   })?.reason;
 }
 
-it.each<[RegExp, Outcome, Partial<CheckRun>]>([
+it.each<[RegExp, StatementOutcome, Partial<CheckRun>]>([
   [/“t” must keep its rows/, inserted, { changedTables: ['t'] }],
   [/view must stay/, inserted, { changedSchema: ['view'] }],
   [/^Your statement at line 1 must be rejected, but succeeds\.$/, rejected('23505'), { steps: [inserted] }],

@@ -1,10 +1,10 @@
 import { plural } from '../../domain/text.ts';
 import { compareRows } from './compare-rows.ts';
-import { isMistake, type CheckRun, type Outcome, type SqlCheck, type SqlGoal } from './job.ts';
-import { partsOf, type Answer } from './run-check.ts';
+import { isMistake, type CheckRun, type StatementOutcome, type SqlCheck, type SqlGoal } from './job.ts';
+import { partsOf, type SqlAnswer } from './run-check.ts';
 import { commentAbove, positionAt, wordsOf, type Statement } from './statements.ts';
 
-export interface Fault {
+export interface SqlMistake {
   reason: string;
   /** How far the answer came: the steps that it passed, plus up to 1 for being close in the next. */
   progress: number;
@@ -15,7 +15,7 @@ export interface Fault {
 interface Comparison {
   goal: SqlGoal;
   check: SqlCheck;
-  answer: Answer;
+  answer: SqlAnswer;
   expected: CheckRun;
   actual: CheckRun;
 }
@@ -24,7 +24,7 @@ const queryMarkers = new Set([':query', ':result']);
 const usesQuery = ({ text }: Statement): boolean => wordsOf(text).some((word) => queryMarkers.has(word));
 
 /** Finds the first difference between a check of the reader's answer and the same check of the solution. */
-export function findFault(comparison: Comparison): Fault | undefined {
+export function findFault(comparison: Comparison): SqlMistake | undefined {
   const { goal, check, answer, expected, actual } = comparison;
   const damage = describeDamage(expected, actual);
   if (damage) return { reason: damage, progress: 0, concernsQuery: false };
@@ -70,14 +70,14 @@ function describeUnnamed({ check, expected }: Comparison, step: number): string 
   return hasWritten || partsOf(check).before.length > 0 ? 'Checked with other data.' : '';
 }
 
-function subjectOf(step: Statement, requirement: string, { script, query }: Answer): string {
+function subjectOf(step: Statement, requirement: string, { script, query }: SqlAnswer): string {
   if (queryMarkers.has(step.text))
     return `Your statement at line ${String(positionAt(script, query.start).line)}`;
   return requirement ? 'The check' : `The check “${step.text.replaceAll(/\s+/g, ' ')}”`;
 }
 
 /** What went wrong in the script itself, which the reader may not see with the lesson's data. */
-function describeCause({ answer, expected, actual }: Comparison, outcome: Outcome): string {
+function describeCause({ answer, expected, actual }: Comparison, outcome: StatementOutcome): string {
   const error = actual.errors.find(({ code }) => !expected.errors.some((each) => each.code === code));
   if (error && error.message !== outcome.error?.message) {
     const { line } = positionAt(answer.script, error.offset);
@@ -87,9 +87,13 @@ function describeCause({ answer, expected, actual }: Comparison, outcome: Outcom
   return isLost ? 'Your script leaves a transaction uncommitted, so its changes do not count.' : '';
 }
 
-const isWrite = ({ tag }: Outcome): boolean => /^(INSERT|UPDATE|DELETE|MERGE)/.test(tag);
+const isWrite = ({ tag }: StatementOutcome): boolean => /^(INSERT|UPDATE|DELETE|MERGE)/.test(tag);
 
-function compareOutcomes(expected: Outcome, actual: Outcome, isExact: boolean): string | undefined {
+function compareOutcomes(
+  expected: StatementOutcome,
+  actual: StatementOutcome,
+  isExact: boolean,
+): string | undefined {
   if (actual.error) {
     // The error's code is left out: a unique index, an exclusion constraint and a trigger can all be right.
     const isIntended = expected.error !== undefined && !isMistake(actual.error);
@@ -113,7 +117,7 @@ function comparePages(limit: number | undefined, pages: number | undefined): str
   return `returns the right rows, but reads ${plural(pages, 'page')}. The goal is fewer than ${String(limit)}.`;
 }
 
-function resemblance(expected: Outcome, actual: Outcome): number {
+function resemblance(expected: StatementOutcome, actual: StatementOutcome): number {
   const names = new Set(expected.columns?.map(({ name }) => name));
   const sharesColumn = actual.columns?.some(({ name }) => names.has(name)) === true;
   return sharesColumn || expected.tag === actual.tag ? 0.5 : 0;

@@ -42,15 +42,18 @@ export interface CheckRun {
   changedTables: string[];
   changedSchema: string[];
   /** One for each statement after `:script`. */
-  steps: Outcome[];
+  steps: StatementOutcome[];
   pages?: number | undefined;
 }
 
-export interface Outcome extends Pick<StatementResult, 'tag' | 'columns' | 'rows' | 'rowCount' | 'error'> {
+export interface StatementOutcome extends Pick<
+  StatementResult,
+  'tag' | 'columns' | 'rows' | 'rowCount' | 'error'
+> {
   isOrdered: boolean;
 }
 
-export type Row = (string | null)[];
+export type SqlRow = (string | null)[];
 
 export interface SqlError {
   /** The SQLSTATE, such as `23505`. */
@@ -70,7 +73,7 @@ export interface StatementResult extends Statement {
   tag: string;
   columns?: { name: string; isNumeric: boolean }[];
   /** The first rows, in PostgreSQL's text format. */
-  rows: Row[];
+  rows: SqlRow[];
   rowCount: number;
   notices: string[];
   error?: SqlError;
@@ -81,12 +84,12 @@ export interface SqlRun {
   setupErrors: (SqlError | null)[];
   results: StatementResult[];
   isInTransaction: boolean;
-  verdict?: Verdict;
+  verdict?: GoalVerdict;
   /** The goal's `expected`, if the job had none. */
   expected?: CheckRun[];
 }
 
-export interface Verdict {
+export interface GoalVerdict {
   isMet: boolean;
   /** The number of pages read, or why the goal is not met. */
   reason: string;

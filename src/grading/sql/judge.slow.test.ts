@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { fasterQuery, index, query, sql } from './goal-fixture.ts';
-import type { Verdict } from './job.ts';
+import type { GoalVerdict } from './job.ts';
 import { parseMdx } from '../../loaders/lessons/mdx-tree.ts';
 import { readSqlBlocks } from '../../loaders/sql/blocks.ts';
 import { runSqlJob } from '../../loaders/sql/postgres.ts';
 import { recordBlock } from '../../loaders/sql/record.ts';
 
-async function verdictOf(mdx: string, text: string): Promise<Verdict | undefined> {
+async function verdictOf(mdx: string, text: string): Promise<GoalVerdict | undefined> {
   const [block] = readSqlBlocks(parseMdx(mdx, 'a.mdx'), 'a.mdx').shown;
   if (!block) throw new Error('There is no cell.');
   const { job } = await recordBlock(block);

@@ -1,8 +1,8 @@
 import type { PGlite } from '@electric-sql/pglite';
 import { plural } from '../../domain/text.ts';
-import { findFault, type Fault } from './find-fault.ts';
-import { isMistake, type CheckRun, type SqlGoal, type Verdict } from './job.ts';
-import { runCheck, type Answer } from './run-check.ts';
+import { findFault, type SqlMistake } from './find-fault.ts';
+import { isMistake, type CheckRun, type SqlGoal, type GoalVerdict } from './job.ts';
+import { runCheck, type SqlAnswer } from './run-check.ts';
 import { splitStatements, withoutExplain, wordsOf, type Statement } from './statements.ts';
 
 /** Starts a database with the lesson's data. */
@@ -26,8 +26,8 @@ export async function judge(
   goal: SqlGoal,
   expected: CheckRun[],
   script: string,
-): Promise<Verdict> {
-  let closest: { fault: Fault; runs: CheckRun[] } | undefined;
+): Promise<GoalVerdict> {
+  let closest: { fault: SqlMistake; runs: CheckRun[] } | undefined;
   for (const query of possibleQueries(script, goal)) {
     const { fault, runs } = await runChecks(start, goal, expected, { script, query });
     if (!fault) return { isMet: true, reason: describePages(runs), mistake: mistakeIn(runs) };
@@ -43,8 +43,8 @@ async function runChecks(
   start: StartDatabase,
   goal: SqlGoal,
   solutionRuns: CheckRun[],
-  answer: Answer,
-): Promise<{ fault?: Fault; runs: CheckRun[] }> {
+  answer: SqlAnswer,
+): Promise<{ fault?: SqlMistake; runs: CheckRun[] }> {
   const runs: CheckRun[] = [];
   const isJustRecorded = !goal.expected && answer.script === goal.solution;
   let passedSteps = 0;
@@ -61,7 +61,7 @@ async function runChecks(
   return { runs };
 }
 
-const mistakeIn = (runs: CheckRun[]): Verdict['mistake'] => runs[0]?.errors.find(isMistake);
+const mistakeIn = (runs: CheckRun[]): GoalVerdict['mistake'] => runs[0]?.errors.find(isMistake);
 
 function describePages(runs: CheckRun[]): string {
   const pages = runs.flatMap((run) => run.pages ?? []);

@@ -6,7 +6,7 @@ import { pagesIn } from './plan.ts';
 import { bindParameters, splitStatements, withoutExplain, wordsOf, type Statement } from './statements.ts';
 
 /** A script, and the one of its statements that `:query` and `:result` stand for. */
-export interface Answer {
+export interface SqlAnswer {
   script: string;
   query: Statement;
 }
@@ -28,7 +28,7 @@ export async function runCheck(
   database: PGlite,
   goal: SqlGoal,
   check: SqlCheck,
-  answer: Answer,
+  answer: SqlAnswer,
   maxRows = Infinity,
 ): Promise<CheckRun> {
   const { before, steps, hasMarker } = partsOf(check);

@@ -1,5 +1,5 @@
-import type { Task } from '../../kit/sim/engine/node-process.ts';
-import type { Simulation } from '../../kit/sim/engine/simulation.ts';
+import type { NodeTask } from '../../kit/sim/engine/node-process.ts';
+import type { ClusterSimulation } from '../../kit/sim/engine/simulation.ts';
 import type { Handler } from './job.ts';
 
 /** A case with more calls forgets the older half, except for the first ones. */
@@ -9,7 +9,7 @@ const limits = { calls: 100_000, first: 1_000 };
 export class CaseCalls<Note> {
   readonly notes: Note[] = [];
   count = 0;
-  #task: Task | undefined;
+  #task: NodeTask | undefined;
   /** The handlers that have run in the current millisecond. */
   #handlers: Handler[] = [];
 
@@ -19,7 +19,7 @@ export class CaseCalls<Note> {
   }
 
   /** The handler that is running. It is the same object for all calls that the handler makes. */
-  handlerIn({ handling, clock }: Simulation): Handler | undefined {
+  handlerIn({ handling, clock }: ClusterSimulation): Handler | undefined {
     if (!handling) return undefined;
     if (handling === this.#task) return this.#handlers.at(-1);
     this.#task = handling;

@@ -1,5 +1,5 @@
 /** Records one run of a design's handler, in the sandbox. `src/lab/handlers/stepping/` says which, and how it ends. */
-import type { Step, StoreCall } from '../../domain/steps/recording.ts';
+import type { RecordedStep, StoreCall } from '../../domain/steps/recording.ts';
 import type { AttemptRecorder, Settlement } from '../../lab/handlers/stepping/attempt-recorder.ts';
 import type { StepTarget } from '../../lab/model/handler-findings.ts';
 import { summarise } from './javascript/heap.ts';
@@ -134,7 +134,7 @@ export class HandlerRecorder implements AttemptRecorder {
     }
   }
 
-  #wants(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
+  #wants(kind: RecordedStep['kind'], file: string, line: number, isLast: boolean): boolean {
     const { attempt, call = attempt.callCount, isEndless } = this.#target;
     if (isEndless && this.#stepCount === endlessSteps) {
       this.stoppedAfter = endlessSteps;

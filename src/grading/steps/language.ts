@@ -2,8 +2,8 @@
  * What a language's tracer tells the recorder. The test runs twice, each time in a fresh sandbox: the first run only
  * counts calls, and the second takes snapshots in the chosen ones. A tracer does the same in both.
  */
-import type { Step } from '../../domain/steps/recording.ts';
-import type { Effect } from '../programs/protocol.ts';
+import type { RecordedStep } from '../../domain/steps/recording.ts';
+import type { ProtocolEffect } from '../programs/protocol.ts';
 
 /** The limits of one snapshot. `entries` applies to each object, and `text` to each string. */
 export const snapshotLimits = { frames: 20, objects: 120, entries: 50, text: 200 };
@@ -13,11 +13,11 @@ export const snapshotLimits = { frames: 20, objects: 120, entries: 50, text: 200
  * for the whole run. One that is beyond the limit is written as text, such as `Node {…}`.
  */
 export type Snapshot = Pick<
-  Step,
+  RecordedStep,
   'kind' | 'stack' | 'omittedFrames' | 'objects' | 'result' | 'isAfterWait'
 > & {
   /** What a node has done in this turn, if the simulator learns of it only when the turn ends. */
-  pendingEffects?: Effect[];
+  pendingEffects?: ProtocolEffect[];
 };
 
 /** A call from outside into the learner's code. After `await` or `yield`, a frame continues the same call. */
@@ -32,7 +32,7 @@ export interface TracedCall {
    * Counts a step, and returns whether `record` must follow. `isLast` marks the exit of the call's first frame. An
    * endless loop needs no exception: the recorder sends its result from here, and the sandbox is then destroyed.
    */
-  step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean;
+  step(kind: RecordedStep['kind'], file: string, line: number, isLast: boolean): boolean;
   record(snapshot: Snapshot): void;
   /** Its code starts or resumes on an empty stack, or leaves the stack empty. */
   setRunning?(isRunning: boolean): void;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Step } from '../../domain/steps/recording.ts';
+import type { RecordedStep } from '../../domain/steps/recording.ts';
 import { openingStep } from './opening.ts';
 
 const calls = [
@@ -8,7 +8,7 @@ const calls = [
   { number: 2, text: 'app.fetch(2)', outcome: 'Response(303)' },
   { number: 3, text: 'app.size', outcome: '7' },
 ];
-const steps = calls.map(({ number }): Step => ({
+const steps = calls.map(({ number }): RecordedStep => ({
   kind: 'return',
   call: number,
   stack: [],
@@ -34,7 +34,7 @@ it('ignores an early call that happens to have returned a count', () => {
 });
 
 it('ignores a response that work in the background creates after the call has responded', () => {
-  const late = { ...(steps[3] as Step), call: 1 };
+  const late = { ...(steps[3] as RecordedStep), call: 1 };
   const failure = { kind: 'assertion', message: '', received: '302' } as const;
   expect(openingStep({ calls, steps: [...steps, late], callCount: 4 }, failure)).toBe(1);
 });

@@ -1,6 +1,6 @@
 /** Finds the call that went wrong, from the failure's fields. */
 import type { Failure } from '../../domain/report.ts';
-import type { Bookmark, Call, Step } from '../../domain/steps/recording.ts';
+import type { Bookmark, RecordedCall, RecordedStep } from '../../domain/steps/recording.ts';
 import { z } from '../../domain/zod.ts';
 import type { Handler, RawRecording } from './job.ts';
 
@@ -47,8 +47,8 @@ const commonValue = /^(?:-?\d+|true|false|null|undefined|none)$/i;
 const recentCalls = 3;
 
 /** The `status` field of the response that each call's function returned or, if that was a promise, of its last one. */
-function statusesOf(steps: readonly Step[]): Map<number, unknown> {
-  const objects: Step['objects'] = {};
+function statusesOf(steps: readonly RecordedStep[]): Map<number, unknown> {
+  const objects: RecordedStep['objects'] = {};
   const statuses = new Map<number, unknown>();
   const firstFrames = new Map<number, number | undefined>();
   const answered = new Set<number>();
@@ -65,7 +65,7 @@ function statusesOf(steps: readonly Step[]): Map<number, unknown> {
 }
 
 /** Whether an error that a call has thrown can be the test's failure. */
-function isFailureOf(call: number, steps: readonly Step[], { kind, location }: Failure): boolean {
+function isFailureOf(call: number, steps: readonly RecordedStep[], { kind, location }: Failure): boolean {
   if (!location || location.method !== undefined) return kind !== 'assertion';
   const frames = steps.filter((step) => step.call === call).flatMap(({ stack }) => stack);
   return frames.some(({ file }) => file === location.file);
@@ -76,7 +76,7 @@ function findFailedCall({ calls, steps }: RawRecording, failure: Failure): numbe
   const status = /\bstatus(?:'?: |=)(\d+)/.exec(received ?? '')?.[1] ?? received;
   const statuses = statusesOf(steps);
   const earliest = commonValue.test(received ?? '') ? calls.length - recentCalls : 0;
-  const clues: ((call: Call, index: number) => boolean)[] = [
+  const clues: ((call: RecordedCall, index: number) => boolean)[] = [
     ({ hasThrown }, index) => hasThrown === true && isFailureOf(index, steps, failure),
     ({ text }) => text === failedCall,
     ({ outcome }, index) =>
@@ -92,7 +92,7 @@ function findFailedCall({ calls, steps }: RawRecording, failure: Failure): numbe
 }
 
 /** The index of the step where the error arose that the last step throws. It may have passed through an `await`. */
-export function firstOfLastThrows(steps: readonly Step[]): number {
+export function firstOfLastThrows(steps: readonly RecordedStep[]): number {
   const before = steps.findLastIndex(({ kind }) => kind === 'line' || kind === 'return');
   return steps.findIndex(({ kind }, index) => index > before && kind === 'throw');
 }
@@ -111,10 +111,10 @@ export function openingStep(recording: RawRecording, failure: Failure | undefine
 
 /** The index of the bookmarked call. An edit may have moved it, so it is the nearest call with the same text. */
 export function findBookmark(
-  calls: readonly Call[],
+  calls: readonly RecordedCall[],
   { text, node, number, at }: Bookmark,
 ): number | undefined {
-  const distance = (call: Call): number => Math.abs(call.number - number);
+  const distance = (call: RecordedCall): number => Math.abs(call.number - number);
   const alike = calls.filter(
     (call) => call.text === text && call.node === node && (call.at === at || call.number === number),
   );

@@ -1,5 +1,5 @@
 /** Validates what the recorder sends. It shares its sandbox with the learner's code, so it is not trusted. */
-import type { Step } from '../../domain/steps/recording.ts';
+import type { RecordedStep } from '../../domain/steps/recording.ts';
 import { z } from '../../domain/zod.ts';
 import { refusals, type RawRecording, type StepsResult } from './job.ts';
 
@@ -87,7 +87,7 @@ const resultSchema = z.object({
   refusal: z.enum(Object.keys(refusals) as (keyof typeof refusals)[]).optional(),
 });
 
-function refsIn({ stack, objects, result, environment = [] }: Step): number[] {
+function refsIn({ stack, objects, result, environment = [] }: RecordedStep): number[] {
   const variables = stack.flatMap((frame) => frame.variables);
   const entries = Object.values(objects).flatMap((object) => object.entries);
   const values = [result, ...variables.flat(), ...entries.flat(), ...environment.flat()];

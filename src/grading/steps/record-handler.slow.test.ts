@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Recording } from '../../domain/steps/recording.ts';
 import { admit } from '../../lab/challenge/admit.ts';
 import { normalScenario, scenarioRun } from '../../lab/challenge/judge.ts';
-import type { CallFault, EndlessLoop, Replay } from '../../lab/handlers/console/actions.ts';
+import type { CallFault, EndlessLoop, ConsoleReplay } from '../../lab/handlers/console/actions.ts';
 import type { Design } from '../../lab/model/design.ts';
 import type { StepTarget } from '../../lab/model/handler-findings.ts';
 import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
@@ -37,7 +37,7 @@ async function record(body: string, { fault, call, repeated = body }: Options = 
     const actions = [{ operation: 'view', input: '{ "id": "a" }', fault }];
     return { ...scenarioRun(challenge, design, normalScenario(challenge), { handlers }), actions };
   };
-  const end = (await replayInSandbox(engine, recipeWith(body), runtime)) as Replay | EndlessLoop;
+  const end = (await replayInSandbox(engine, recipeWith(body), runtime)) as ConsoleReplay | EndlessLoop;
   const target =
     'failure' in end ? end.target : { attempt: end.outcomes[0]?.story?.requests[0]?.attempts?.[0], call };
   const result = await recordHandler(

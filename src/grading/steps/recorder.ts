@@ -1,5 +1,5 @@
 /** The part of the recorder that runs in the sandbox, for every language. `README.md` explains its two runs. */
-import type { Step } from '../../domain/steps/recording.ts';
+import type { RecordedStep } from '../../domain/steps/recording.ts';
 import type { StepListener } from '../../kit/step-hooks.ts';
 import { testCase } from '../../kit/test-case.ts';
 import { idleIntervalMs, type EngineEvent } from '../core/events.ts';
@@ -208,7 +208,7 @@ class RunningCall implements TracedCall, CallNote {
     if (this.log) this.log.call.text = this.#storyText ?? text;
   }
 
-  step(kind: Step['kind'], file: string, line: number, isLast: boolean): boolean {
+  step(kind: RecordedStep['kind'], file: string, line: number, isLast: boolean): boolean {
     this.#recorder.idleMs = 0;
     this.stepCount += 1;
     if (this.stepCount % stepsPerCheck === 0) this.#checkTime();

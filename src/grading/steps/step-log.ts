@@ -1,4 +1,4 @@
-import type { Call, Step } from '../../domain/steps/recording.ts';
+import type { RecordedCall, RecordedStep } from '../../domain/steps/recording.ts';
 import { plural, truncate } from '../../domain/text.ts';
 import type { PlannedCall, RawRecording } from './job.ts';
 
@@ -40,14 +40,14 @@ class Lines {
 
 /** The steps of a run. Each keeps only the objects that have changed. */
 export class StepLog {
-  readonly calls: Call[] = [];
-  readonly steps: Step[] = [];
+  readonly calls: RecordedCall[] = [];
+  readonly steps: RecordedStep[] = [];
   /** Each object's latest state, as JSON. */
   readonly #states = new Map<string, string>();
 
   /** Returns the size of the whole snapshot. */
-  add(step: Step): number {
-    const objects: Step['objects'] = {};
+  add(step: RecordedStep): number {
+    const objects: RecordedStep['objects'] = {};
     let size = JSON.stringify([step.stack, step.printed]).length;
     for (const [ref, state] of Object.entries(step.objects)) {
       const text = JSON.stringify(state);
@@ -63,7 +63,7 @@ export class StepLog {
 
 /** Chooses which steps of one call go into the log. */
 export class CallLog {
-  readonly call: Call;
+  readonly call: RecordedCall;
   readonly index: number;
   readonly #log: StepLog;
   readonly #quota: number;
@@ -81,7 +81,7 @@ export class CallLog {
   /** `stopAfter` is set for an endless call. */
   constructor(
     log: StepLog,
-    call: Call,
+    call: RecordedCall,
     { quota, stepCount = 0 }: PlannedCall,
     stopAfter: number | undefined,
   ) {
@@ -94,7 +94,7 @@ export class CallLog {
   }
 
   /** Whether to record the call's step with this number. */
-  wants(number: number, kind: Step['kind'], file: string, line: number, isNeeded: boolean): boolean {
+  wants(number: number, kind: RecordedStep['kind'], file: string, line: number, isNeeded: boolean): boolean {
     const isNew = this.#visit(kind, file, line) <= maxVisits;
     const hasRoom = this.#size < this.#maxSize || kind === 'throw';
     // Half of the room is kept for the lines after a long loop.
@@ -105,7 +105,7 @@ export class CallLog {
     return isWanted;
   }
 
-  record(snapshot: Omit<Step, 'call'>): void {
+  record(snapshot: Omit<RecordedStep, 'call'>): void {
     const printed = this.#printed.read('line');
     if (this.#latestOutgoing) this.#outgoing.set(this.#log.steps.length, this.#latestOutgoing);
     this.#size += this.#log.add({
@@ -142,7 +142,7 @@ export class CallLog {
   }
 
   /** Counts a visit. It runs millions of times in an endless loop, so it builds no key. */
-  #visit(kind: Step['kind'], file: string, line: number): number {
+  #visit(kind: RecordedStep['kind'], file: string, line: number): number {
     const counts = this.#visits.get(file) ?? [];
     if (counts.length === 0) this.#visits.set(file, counts);
     const slot = kinds.length * line + kinds.indexOf(kind);
@@ -151,7 +151,7 @@ export class CallLog {
   }
 }
 
-const kinds: readonly Step['kind'][] = ['line', 'return', 'throw', 'pause', 'resume'];
+const kinds: readonly RecordedStep['kind'][] = ['line', 'return', 'throw', 'pause', 'resume'];
 
 export function describeCut({ calls, callCount, steps }: RawRecording): string | undefined {
   const skipped = steps.reduce((sum, step) => sum + (step.skipped ?? 0), 0);

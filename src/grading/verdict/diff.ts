@@ -49,11 +49,12 @@ function withoutDistantLines(lines: readonly DiffLine[]): DiffLine[] {
   return lines.flatMap((line, at) => (isNear(at) ? [line] : at === 0 || isNear(at - 1) ? [gap] : []));
 }
 
-type Step = { side: DiffLine['side']; text: string };
+type AlignedLine = { side: DiffLine['side']; text: string };
 
 /** Merges both sides into one sequence, aligned on a longest common subsequence. */
-function align(left: string[], right: string[]): Step[] {
-  const all = (side: Step['side'], texts: readonly string[]): Step[] => texts.map((text) => ({ side, text }));
+function align(left: string[], right: string[]): AlignedLine[] {
+  const all = (side: AlignedLine['side'], texts: readonly string[]): AlignedLine[] =>
+    texts.map((text) => ({ side, text }));
   const changes = diffArrays(left, right, { maxEditLength });
   if (!changes) return [...all('expected', left), ...all('received', right)];
   return changes.flatMap(({ added, removed, value }) =>
@@ -89,7 +90,7 @@ function compareLines(expected: string, received: string | undefined): [DiffSegm
   // If the lines share no word, highlighting everything would not help.
   if (!steps.some(({ side, text }) => side === 'both' && /[\p{L}\p{N}]/u.test(text)))
     return [[{ text: expected, differs: false }], [{ text: received, differs: false }]];
-  const segmentsOf = (side: Step['side']): DiffSegment[] => {
+  const segmentsOf = (side: AlignedLine['side']): DiffSegment[] => {
     const segments: DiffSegment[] = [];
     for (const step of steps.filter((one) => one.side === 'both' || one.side === side)) {
       const differs = step.side === side;

@@ -1,6 +1,6 @@
 import { isPlainObject } from '../literal.ts';
 import { testCase, type ActiveRun } from '../test-case.ts';
-import type { Simulation } from './engine/simulation.ts';
+import type { ClusterSimulation } from './engine/simulation.ts';
 import { fieldsOf, learnersPart } from './node-fields.ts';
 import type { Cluster, Env, SimNode } from './node.ts';
 import type { PlainData } from './plain.ts';
@@ -77,7 +77,7 @@ const MAX_OBSERVED_EVENTS = 5_000;
  * recorded actions stand in for it. A cluster's only node is never a test double. If the run takes another course,
  * the trace is unchanged.
  */
-export const withNodeStates = ({ cluster, processes }: Simulation, trace: Trace): Trace => {
+export const withNodeStates = ({ cluster, processes }: ClusterSimulation, trace: Trace): Trace => {
   const { schedule, events } = trace;
   if (events.length > (cluster.observe ? MAX_OBSERVED_EVENTS : MAX_STEPS)) return trace;
   if (cluster.observe && !processes.some(({ incarnation }) => learnersPart(incarnation?.instance)))

@@ -10,7 +10,7 @@ import {
   createSimulation,
   enqueueAction,
   processOf,
-  type Simulation,
+  type ClusterSimulation,
 } from './engine/simulation.ts';
 
 export interface RunOptions {
@@ -43,13 +43,17 @@ export interface World<N extends SimNode = SimNode> {
  */
 const ORDER = { fault: -2e9, request: -1e9 };
 
-const scheduleFault = (sim: Simulation, fault: Fault, index: number): void => {
+const scheduleFault = (sim: ClusterSimulation, fault: Fault, index: number): void => {
   for (const id of nodesOf(fault)) processOf(sim, id);
   const order = ORDER.fault + 3 * index;
   enqueueAction(sim, fault.at, order, () => beginFault(sim, fault, order + 1));
 };
 
-const scheduleRequest = (sim: Simulation, { at, node, request }: ClientRequest, number: number): void => {
+const scheduleRequest = (
+  sim: ClusterSimulation,
+  { at, node, request }: ClientRequest,
+  number: number,
+): void => {
   const process = processOf(sim, node);
   enqueueTask(sim, at, {
     kind: 'request',
@@ -60,7 +64,7 @@ const scheduleRequest = (sim: Simulation, { at, node, request }: ClientRequest, 
   });
 };
 
-const advance = (sim: Simulation, until: number): void => {
+const advance = (sim: ClusterSimulation, until: number): void => {
   const { clock, recorder, queue } = sim;
   for (let due = queue.first; due && due.at <= until && !recorder.failure; due = queue.first) {
     queue.pop();
@@ -71,7 +75,7 @@ const advance = (sim: Simulation, until: number): void => {
   if (!recorder.failure && until > clock.now()) clock.advance(until - clock.now());
 };
 
-const requireFuture = ({ clock, recorder }: Simulation, at: number): void => {
+const requireFuture = ({ clock, recorder }: ClusterSimulation, at: number): void => {
   if (at > clock.now() || recorder.steps === 0) return;
   throw new RangeError(
     `${at} ms has passed: a new fault or request must be later than the current time, ${clock.now()} ms`,
@@ -81,7 +85,7 @@ const requireFuture = ({ clock, recorder }: Simulation, at: number): void => {
 /** The schedule, including everything injected so far. */
 type LiveSchedule = Schedule & { readonly faults: Fault[]; readonly requests: ClientRequest[] };
 
-const runOf = ({ clock, recorder }: Simulation, live: LiveSchedule): Run => {
+const runOf = ({ clock, recorder }: ClusterSimulation, live: LiveSchedule): Run => {
   const { history, operations, steps, failure, trace } = recorder;
   const { faults, requests } = live;
   const schedule = { ...live, until: clock.now(), faults: [...faults], requests: [...requests] };

@@ -25,7 +25,7 @@ import {
   settingLabel,
 } from './describe.ts';
 import { calleesOf, callRulesOf, isRequired, settingSchemas, titleOf } from './rules.ts';
-import type { Challenge, ComponentRules, Scenario, Stage } from './schema.ts';
+import type { Challenge, ComponentRules, Scenario, ChallengeStage } from './schema.ts';
 import { describeAfter } from './write-order.ts';
 
 export interface FactItem {
@@ -93,7 +93,11 @@ export interface StageFacts extends Omit<BriefFacts, 'components'> {
 }
 
 /** `scenarios` are those of all stages, with the normal load. */
-export function stageFacts(challenge: Challenge, scenarios: readonly Scenario[], stage: Stage): StageFacts {
+export function stageFacts(
+  challenge: Challenge,
+  scenarios: readonly Scenario[],
+  stage: ChallengeStage,
+): StageFacts {
   const own = scenarios.filter(({ id }) => stage.scenarios.includes(id));
   const facts = briefFacts(challenge, own);
   // A review starts from a design that is already sized, and its fix is in the code.

@@ -1,7 +1,7 @@
 /** A challenge's data as sentences, so that the brief and the verdict cannot disagree with the judge. */
 import type { z } from '../../domain/zod.ts';
-import type { Fault, Objective } from '../model/design.ts';
-import type { Operation } from '../model/operation.ts';
+import type { ComponentFault, Objective } from '../model/design.ts';
+import type { DesignOperation } from '../model/operation.ts';
 import { callLabels } from '../model/setting.ts';
 import type { Challenge, Choice, Scenario } from './schema.ts';
 
@@ -101,7 +101,10 @@ export const describeObjective = (objective: { [Field in keyof Objective]?: numb
   });
 
 /** What an operation must do. `nameOf` gives the name of a dependency. */
-export function describeObligations(operation: Operation, nameOf: (dependency: string) => string): string[] {
+export function describeObligations(
+  operation: DesignOperation,
+  nameOf: (dependency: string) => string,
+): string[] {
   const { type, obligation, needs, eventually, wants, cacheable, ownReads, kb, retentionDays, work } =
     operation;
   const names = (dependencies: readonly string[]): string => listOf(dependencies.map(nameOf));
@@ -122,7 +125,7 @@ export function describeObligations(operation: Operation, nameOf: (dependency: s
   ].filter((text) => text !== false);
 }
 
-const troubleNames: Record<Fault['does'], string> = {
+const troubleNames: Record<ComponentFault['does'], string> = {
   die: 'a crash',
   slow: 'a slowdown',
   err: 'errors',

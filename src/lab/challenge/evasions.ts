@@ -1,5 +1,5 @@
 /** Ways around a challenge that no objective would notice: leaving a component out, and giving a fault nothing to hit. */
-import type { Design, Fault } from '../model/design.ts';
+import type { Design, ComponentFault } from '../model/design.ts';
 import { targetsOf } from '../model/fault-targets.ts';
 import { displayName } from '../model/format.ts';
 import { isProxy } from '../model/kinds.ts';
@@ -76,7 +76,7 @@ export function withEvasions<Result extends Pick<SimulationResult, 'met' | 'viol
  */
 function findIdleFaults(
   design: Design,
-  faults: readonly Fault[],
+  faults: readonly ComponentFault[],
   measured: SimulationResult['parts'],
 ): string[] {
   const isBusy = (id: string): boolean => {

@@ -4,12 +4,12 @@
  */
 import { z } from '../../domain/zod.ts';
 import type { RunConfig } from '../engine/measure.ts';
-import type { Design, Fault } from '../model/design.ts';
+import type { Design, ComponentFault } from '../model/design.ts';
 import { changesTraffic, targetsOf } from '../model/fault-targets.ts';
 import type { Survey } from '../model/handler-findings.ts';
 import { flowsOf, trafficOf } from '../model/traffic.ts';
 import { admit } from './admit.ts';
-import { scenarioRun, type RunOptions, type ScenarioVerdict, type Simulate } from './judge.ts';
+import { scenarioRun, type ScenarioRunOptions, type ScenarioVerdict, type Simulate } from './judge.ts';
 import type { Challenge, Incident, Scenario } from './schema.ts';
 
 /** The answer in a review: a fault at a call, and the invariant that it breaks. */
@@ -30,7 +30,11 @@ export function investigatedScenario(scenarios: readonly Scenario[]): Scenario |
 }
 
 /** What the learner investigates: the starting design in the incident, or every move in the review's story. */
-export function investigationRun(challenge: Challenge, scenario: Scenario, options?: RunOptions): RunConfig {
+export function investigationRun(
+  challenge: Challenge,
+  scenario: Scenario,
+  options?: ScenarioRunOptions,
+): RunConfig {
   const { design, problems } = admit(challenge, challenge.start);
   if (!design) throw new Error(`The starting design breaks the rules: ${problems.join(' ')}`);
   const run = scenarioRun(challenge, design, scenario, options);
@@ -66,7 +70,7 @@ export function refutePrediction({ moves }: Survey, answer: unknown): string | u
 }
 
 /** Whose behaviour a fault changes. A change in traffic starts at the clients, whichever component it is aimed at. */
-export function originsOf(design: Design, fault: Fault): string[] {
+export function originsOf(design: Design, fault: ComponentFault): string[] {
   const targets = targetsOf(design, fault);
   if (!changesTraffic(fault)) return targets;
   const streams = trafficOf(design).filter(({ name }) => (fault.operation ?? name) === name);

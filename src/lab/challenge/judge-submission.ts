@@ -1,7 +1,14 @@
 /** The verdict on all that a learner submits: the design and, in a review or an incident, the answer. */
 import { readAnswer, readHandlers, readParts } from './admit.ts';
 import { investigatedScenario, judgeAnswer } from './investigation.ts';
-import { judge, rejected, type JudgeOptions, type RunOutcome, type Simulate, type Verdict } from './judge.ts';
+import {
+  judge,
+  rejected,
+  type JudgeOptions,
+  type RunOutcome,
+  type Simulate,
+  type ChallengeVerdict,
+} from './judge.ts';
 import type { Challenge, Parts, Scenario } from './schema.ts';
 
 export interface SubmittedDesign {
@@ -16,7 +23,7 @@ export async function judgeSubmission<Result extends RunOutcome>(
   submitted: SubmittedDesign,
   simulate: Simulate<Result>,
   options: JudgeOptions<Result> = {},
-): Promise<Verdict<Result>> {
+): Promise<ChallengeVerdict<Result>> {
   const { parts, handlers } = submitted;
   const verdict = await judge(challenge, scenarios, parts, simulate, { ...options, handlers });
   const investigated = investigatedScenario(scenarios);
@@ -33,7 +40,7 @@ export async function judgeText<Result extends RunOutcome>(
   scenarios: readonly Scenario[],
   text: string,
   simulate: Simulate<Result>,
-): Promise<Verdict<Result>> {
+): Promise<ChallengeVerdict<Result>> {
   const parts = readParts(text);
   if (typeof parts === 'string') return rejected([parts]);
   const submitted = { parts, handlers: readHandlers(text), answer: readAnswer(text) };

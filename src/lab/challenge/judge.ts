@@ -42,7 +42,7 @@ export interface ScenarioVerdict<Result = RunOutcome> {
   isFault?: boolean;
 }
 
-export interface Verdict<Result = RunOutcome> {
+export interface ChallengeVerdict<Result = RunOutcome> {
   /** `not-judged`: nothing failed, but a run did not finish or was left out. */
   state: 'solved' | 'failed' | 'not-judged' | 'rejected';
   /** Why the design was rejected. */
@@ -56,7 +56,7 @@ export interface Verdict<Result = RunOutcome> {
   marks: ChallengeMark[];
 }
 
-export interface RunOptions {
+export interface ScenarioRunOptions {
   /** Submissions use 1. */
   seed?: number;
   /** Multiplies the traffic. */
@@ -67,7 +67,7 @@ export interface RunOptions {
   handlers?: string | undefined;
 }
 
-export interface JudgeOptions<Result> extends RunOptions {
+export interface JudgeOptions<Result> extends ScenarioRunOptions {
   /** Receives each scenario's verdict as it arrives. */
   onScenario?: (verdict: ScenarioVerdict<Result>) => void;
   /** Leaves out the stages after one that is not passed. */
@@ -95,7 +95,7 @@ export function scenarioRun(
   challenge: Challenge,
   design: Design,
   scenario: Scenario,
-  { seed = 1, headroom = 1, stopOnMiss = false, handlers }: RunOptions = {},
+  { seed = 1, headroom = 1, stopOnMiss = false, handlers }: ScenarioRunOptions = {},
 ): RunConfig {
   const { prices, handlers: rules } = challenge;
   const { load, seconds, faults } = scenario;
@@ -146,7 +146,7 @@ export async function judgeScenario<Result extends RunOutcome>(
   design: Design,
   scenario: Scenario,
   simulate: Simulate<Result>,
-  options?: RunOptions,
+  options?: ScenarioRunOptions,
 ): Promise<ScenarioVerdict<Result>> {
   const { id, title } = scenario;
   const measured = await simulate(scenarioRun(challenge, design, scenario, options));
@@ -168,7 +168,7 @@ export async function judge<Result extends RunOutcome>(
   parts: Parts,
   simulate: Simulate<Result>,
   { onScenario, stopAtFailure = false, maxStages = Infinity, ...options }: JudgeOptions<Result> = {},
-): Promise<Verdict<Result>> {
+): Promise<ChallengeVerdict<Result>> {
   const { design, problems } = admit(challenge, parts);
   if (!design) return rejected(problems);
   const bypasses = findBypasses(challenge, design);
@@ -219,7 +219,7 @@ export async function judge<Result extends RunOutcome>(
   return { ...verdict, marks: [...marks, ...verdict.marks] };
 }
 
-export const rejected = (problems: string[]): Verdict<never> => ({
+export const rejected = (problems: string[]): ChallengeVerdict<never> => ({
   state: 'rejected',
   problems,
   scenarios: [],
@@ -234,7 +234,7 @@ function costIn(scenarios: readonly ScenarioVerdict[]): number | undefined {
 function conclude<Result extends RunOutcome>(
   challenge: Challenge,
   scenarios: ScenarioVerdict<Result>[],
-): Verdict<Result> {
+): ChallengeVerdict<Result> {
   const cost = costIn(scenarios);
   const verdict = { problems: [], scenarios, marks: [], ...(cost !== undefined && { cost }) };
   if (scenarios.some(({ state }) => state === 'failed') || (cost ?? 0) > challenge.budget)

@@ -7,7 +7,7 @@ import { admit } from './admit.ts';
 import { callRulesOf, callsOf, isRequired, rulesOf, settingSchemas } from './rules.ts';
 import type { Challenge, Choice, Parts, SettingRules } from './schema.ts';
 
-export interface Move {
+export interface DesignEdit {
   /** What it changes, such as `app.instances: 4 → 3`. */
   text: string;
   /** The setting, call or component that it changes. */
@@ -35,14 +35,14 @@ export function estimateCost(
 }
 
 /** Every move from a design. Empty if the design breaks the rules. */
-export function movesFrom(challenge: Challenge, parts: Parts): Move[] {
+export function movesFrom(challenge: Challenge, parts: Parts): DesignEdit[] {
   const { design } = admit(challenge, parts);
   return Object.entries(design?.parts ?? {}).flatMap(([id, component]) => {
     const rules = rulesOf(challenge, id);
     if (!rules) return [];
     const change = (all: Parts, settings: object): Parts =>
       all[id] ? { ...all, [id]: { ...all[id], ...settings } } : all;
-    const callMoves = component.calls.flatMap((call, at): Move[] => {
+    const callMoves = component.calls.flatMap((call, at): DesignEdit[] => {
       const target = `${id}.calls[${at}] (${call.to})`;
       const changeCall = (all: Parts, settings: object): Parts =>
         change(all, {
@@ -67,7 +67,7 @@ export function movesFrom(challenge: Challenge, parts: Parts): Move[] {
         ).map((move) => ({ ...move, isRaise: false })),
       ];
     });
-    const removals = [false, true].map((bypass): Move => ({
+    const removals = [false, true].map((bypass): DesignEdit => ({
       text: `${id}: ${bypass ? 'bypassed' : 'removed'}`,
       target: id,
       apply: (all) => withoutUnreachable(challenge, withoutComponent(all, id, bypass)),
@@ -86,7 +86,7 @@ function settingMoves(
   current: object,
   schemas: Record<string, z.ZodType>,
   change: (parts: Parts, settings: object) => Parts,
-): Move[] {
+): DesignEdit[] {
   return Object.entries(choose).flatMap(([name, choice]) => {
     const value = (current as Record<string, unknown>)[name];
     const schema = schemas[name];
@@ -173,7 +173,8 @@ export function buyMore(challenge: Challenge, start: Parts, usage: SimulationRes
     const { design } = admit(challenge, parts);
     return design ? estimateCost(challenge, design, usage) : Infinity;
   };
-  const raisesFrom = (parts: Parts): Move[] => movesFrom(challenge, parts).filter(({ isRaise }) => isRaise);
+  const raisesFrom = (parts: Parts): DesignEdit[] =>
+    movesFrom(challenge, parts).filter(({ isRaise }) => isRaise);
   for (let parts = start; ;) {
     const before = parts;
     for (const raise of raisesFrom(before)) {

@@ -59,7 +59,7 @@ const stageSchema = z.strictObject({
   scenarios: z.array(slugSchema).min(1).describe('the budget belongs to the stage that has `normal`'),
   shows: z.array(componentId).optional().describe('components that the palette shows from this stage on'),
 });
-export type Stage = z.infer<typeof stageSchema>;
+export type ChallengeStage = z.infer<typeof stageSchema>;
 
 const handlerRulesSchema = z.strictObject({
   dataScale: z.number().min(1).describe('how many real bytes each stored byte stands for, in the cost'),
@@ -221,7 +221,7 @@ export type Parts = Record<string, Record<string, unknown>>;
 
 export type Reference = Omit<z.infer<typeof referencesSchema>[string], 'from' | 'parts' | 'handlers'> &
   NamedDesign;
-export type Impostor = Omit<z.infer<typeof impostorsSchema>[string], 'from' | 'parts' | 'handlers'> &
+export type ChallengeImpostor = Omit<z.infer<typeof impostorsSchema>[string], 'from' | 'parts' | 'handlers'> &
   NamedDesign;
 
 export interface NamedDesign {
@@ -232,7 +232,7 @@ export interface NamedDesign {
 }
 
 /** The file that a learner loads to see the reference designs. `commentary` is HTML. */
-export interface Solution {
+export interface ChallengeSolution {
   references: Reference[];
   commentary: string;
   postmortem?: Incident['postmortem'];

@@ -4,10 +4,10 @@ import type { SimulationResult } from '../model/result.ts';
 import { admit } from './admit.ts';
 import { findBypasses } from './evasions.ts';
 import { judgeScenario, normalScenario, type Simulate } from './judge.ts';
-import { estimateCost, movesFrom, type Move } from './moves.ts';
+import { estimateCost, movesFrom, type DesignEdit } from './moves.ts';
 import type { Challenge, Parts, Scenario } from './schema.ts';
 
-export interface SearchResult {
+export interface DesignSearchResult {
   /** The cheapest passing design and its cost. Undefined if the design that the search starts from does not pass. */
   best?: { parts: Parts; cost: number };
   /** The accepted changes in order, each with the cost after it. The first, without changes, is the start. */
@@ -18,7 +18,7 @@ export interface SearchResult {
 }
 
 interface Candidate {
-  moves: Move[];
+  moves: DesignEdit[];
   parts: Parts;
   design: Design;
   /** The estimated saving, in dollars per month. */
@@ -32,12 +32,12 @@ export async function searchCheapest(
   start: Parts,
   simulate: Simulate<SimulationResult>,
   maxRuns: number,
-): Promise<SearchResult> {
+): Promise<DesignSearchResult> {
   // The shortest runs come first, and a scenario that rejects a design moves to the front: it will probably reject the next.
   let order = [normalScenario(challenge), ...scenarios].toSorted(
     (a, b) => a.seconds * a.load - b.seconds * b.load,
   );
-  const found: SearchResult = { steps: [], runs: 0, isExhausted: false };
+  const found: DesignSearchResult = { steps: [], runs: 0, isExhausted: false };
 
   /** The run at the normal load, if the design passes every scenario and costs less than `limit`. */
   const tryDesign = async (design: Design, limit: number): Promise<SimulationResult | undefined> => {
@@ -87,7 +87,7 @@ const changesUsage = /removed$|\.(entries|instances|maxInstances|targetUtilisati
 
 /** Single moves that save money, the largest saving first. Then pairs: a saving, and a change that may make up for it. */
 function* candidatesFrom(challenge: Challenge, from: Parts, normal: SimulationResult): Generator<Candidate> {
-  const evaluate = (moves: Move[]): Candidate[] => {
+  const evaluate = (moves: DesignEdit[]): Candidate[] => {
     const parts = moves.reduce((changed, move) => move.apply(changed), from);
     const { design } = admit(challenge, parts);
     return design

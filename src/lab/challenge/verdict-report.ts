@@ -2,7 +2,7 @@ import type { Failure, Report, TestReport } from '../../domain/report.ts';
 import { budgetTest, challengeStage } from '../../domain/scoring/points.ts';
 import type { Measurement } from '../engine/measure.ts';
 import { describeCost } from './describe.ts';
-import type { Verdict } from './judge.ts';
+import type { ChallengeVerdict } from './judge.ts';
 import type { Challenge } from './schema.ts';
 
 /** The details of a failed run. A private scenario is in no stage. */
@@ -11,7 +11,7 @@ export type ExplainRun = (result: Measurement, isInStage: boolean) => Partial<Fa
 /** The verdict on a design in the form of a kata's, from which points and feedback are made. */
 export function verdictReport(
   challenge: Challenge,
-  verdict: Verdict<Measurement>,
+  verdict: ChallengeVerdict<Measurement>,
   explain?: ExplainRun,
 ): Report {
   const { problems, answer, cost } = verdict;

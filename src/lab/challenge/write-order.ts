@@ -1,7 +1,7 @@
 /** Checks `after` on the calls of a design. A run would show a wrong order only if it happened to lose the race. */
 import type { Call } from '../model/call.ts';
 import type { Design } from '../model/design.ts';
-import type { Violation } from '../model/findings.ts';
+import type { ObjectiveViolation } from '../model/findings.ts';
 import { displayName } from '../model/format.ts';
 import { isRouted, trafficOf, type Traffic } from '../model/traffic.ts';
 import { listOf } from './describe.ts';
@@ -22,7 +22,7 @@ export const writeCalls = (calls: readonly Call[], stream: Traffic): Call[] => {
 export const describeAfter = ({ components }: Challenge, after: readonly string[]): string =>
   listOf(after.flatMap((key) => components[key] ?? []).map(titleOf), 'or');
 
-export function findOrderViolations(challenge: Challenge, design: Design): Violation[] {
+export function findOrderViolations(challenge: Challenge, design: Design): ObjectiveViolation[] {
   const streams = trafficOf(design).filter(({ writes }) => writes > 0);
   return Object.keys(design.parts).flatMap((part) => {
     const after = rulesOf(challenge, part)?.after;

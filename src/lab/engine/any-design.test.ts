@@ -8,7 +8,7 @@ import {
   faultSchema,
   simulate,
   type Design,
-  type Fault,
+  type ComponentFault,
   type SimulationResult,
 } from '../index.ts';
 
@@ -31,7 +31,7 @@ function expectConsistent(result: SimulationResult): void {
 }
 
 /** Stops the traffic and lets the design run dry. Returns the number of acknowledged writes. */
-function expectToDrain(design: Design, faults: readonly Fault[]): number {
+function expectToDrain(design: Design, faults: readonly ComponentFault[]): number {
   const quiet = { ...faultSchema.parse({ does: 'surge', times: 0, atMs: busyMs }), forMs: Infinity };
   const settings = { load: 1, seed: 1, ms: 1e11, warmUpMs: 0, own: {}, moments: 1, watch: undefined };
   const recorder = runEventLoop(design, { ...settings, faults: [...faults, quiet], maxEvents: 100_000 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { z } from '../../domain/zod.ts';
 import { callSchema } from '../model/call.ts';
-import { faultSchema, objectiveSchema, type Fault } from '../model/design.ts';
+import { faultSchema, objectiveSchema, type ComponentFault } from '../model/design.ts';
 import { operationSchema } from '../model/operation.ts';
 import { isProxy } from '../model/kinds.ts';
 import { componentSchemas, type ComponentKind } from '../model/components.ts';
@@ -144,7 +144,7 @@ export const anyDesign: fc.Arbitrary<Settings> = fc
   });
 
 /** Arbitrary faults in the first `ms` of a run. Their victims may not exist. */
-export const anyFaults = (ms: number): fc.Arbitrary<Fault[]> => {
+export const anyFaults = (ms: number): fc.Arbitrary<ComponentFault[]> => {
   const time = fc.integer({ min: 1, max: ms });
   const victim = fc.oneof(
     fc.record({ part: fc.constantFrom('p0', 'p1', 'p2', 'p3') }),

@@ -1,5 +1,5 @@
 /** Imports no schemas, which are large: the sandbox loads this module again for every run. */
-import type { Design, Fault } from '../model/design.ts';
+import type { Design, ComponentFault } from '../model/design.ts';
 import { simulate, type SimulationOptions } from './simulate.ts';
 import { DemandMeter } from './demand/demand-meter.ts';
 import { explainOverload } from './demand/explain-overload.ts';
@@ -11,7 +11,7 @@ import type { SizeChoices } from '../model/overload.ts';
 import type { LabKata } from '../model/lab-kata.ts';
 
 /** The code that a design with handlers runs. */
-export interface Program {
+export interface DesignProgram {
   /** The learner's TypeScript. */
   handlers: string;
   /** The author's, compiled to CommonJS. */
@@ -45,7 +45,7 @@ export interface RunConfig {
     'seconds' | 'seed' | 'faults' | 'prices' | 'stopOnMiss' | 'moments' | 'monitored'
   >;
   /** Set for a challenge with handlers. Such a run needs the sandbox: see `handlers/run-handlers.ts`. */
-  program?: Program | undefined;
+  program?: DesignProgram | undefined;
   /** By component: the sizes that advice on an overload may suggest. By default, any. */
   choices?: Record<string, SizeChoices>;
   /** Leaves out the further runs that measure the demand behind an overload. */
@@ -76,7 +76,7 @@ const maxRequestsFactor = 8;
  * length only.
  */
 export function runLength(
-  faults: readonly Fault[],
+  faults: readonly ComponentFault[],
   requests = defaultRequests,
 ): Pick<SimulationOptions, 'seconds' | 'requests'> {
   const lastMs = Math.max(0, ...faults.map(({ atMs, forMs }) => atMs + forMs));
@@ -103,7 +103,7 @@ export function measureRun(config: RunConfig, own: Record<string, LearnerCode> =
   return step.value;
 }
 
-function faultsOf({ design, incident }: RunConfig): Fault[] {
+function faultsOf({ design, incident }: RunConfig): ComponentFault[] {
   const incidentFaults = incident === undefined ? [] : (design.incidents[incident]?.faults ?? []);
   return [...design.faults, ...incidentFaults];
 }

@@ -7,12 +7,12 @@ import {
   type SimulationResult,
 } from '../index.ts';
 
-export type RunOptions = Omit<SimulationOptions, 'faults'> & { faults?: object[]; objective?: object };
+export type TestRunOptions = Omit<SimulationOptions, 'faults'> & { faults?: object[]; objective?: object };
 
 /** Simulates components for 20 s unless `seconds` says otherwise. */
 export const run = (
   parts: object,
-  { faults = [], objective, ...options }: RunOptions = {},
+  { faults = [], objective, ...options }: TestRunOptions = {},
 ): SimulationResult =>
   simulate(checkDesign({ parts, objective }, 'a design'), {
     seconds: 20,

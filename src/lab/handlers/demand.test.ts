@@ -4,7 +4,7 @@ import { expectNear } from '../engine/run-fixture.ts';
 import type { Overload } from '../model/overload.ts';
 import type { Stored } from './handler-api.ts';
 import type { Code } from './handler-run.ts';
-import { configOf, resultOf, run, type Handler, type Setup } from './handlers-fixture.ts';
+import { configOf, resultOf, run, type TestHandler, type Setup } from './handlers-fixture.ts';
 import { runHandlers } from './run-handlers.ts';
 
 const tables = {
@@ -16,7 +16,7 @@ const tables = {
 };
 
 /** The setup calls it as `read`, the fixture's other operation. */
-const fill: Handler = async (count, { db }) => {
+const fill: TestHandler = async (count, { db }) => {
   for (let id = 0; id < count; id += 100)
     await db.posts.put(
       Array.from({ length: 100 }, (_, offset) => ({ author: 0, id: id + offset, likes: 0 })),
@@ -24,7 +24,7 @@ const fill: Handler = async (count, { db }) => {
 };
 
 /** Calls a handler 100 times a second with a new number, on stores that are `slowdown` times as slow as usual. */
-async function measure(parts: Stored, write: Handler, slowdown: number, read: Handler = () => null) {
+async function measure(parts: Stored, write: TestHandler, slowdown: number, read: TestHandler = () => null) {
   let next = 0;
   const result = await run({
     parts,
@@ -48,7 +48,7 @@ async function measure(parts: Stored, write: Handler, slowdown: number, read: Ha
 }
 
 test('the calls are listed by their demand, and the suggested shards carry it', async () => {
-  const write: Handler = async (id, { db }) => {
+  const write: TestHandler = async (id, { db }) => {
     await db.posts.get({ author: id, id });
     await db.posts.put({ author: id, id, likes: 0 });
   };
@@ -61,7 +61,7 @@ test('the calls are listed by their demand, and the suggested shards carry it', 
 });
 
 test('a hot partition is named, even on a single shard', async () => {
-  const write: Handler = (id, { db }) => db.posts.put({ author: 1, id, likes: 0 });
+  const write: TestHandler = (id, { db }) => db.posts.put({ author: 1, id, likes: 0 });
   expect(await measure({ db: { tables, cores: 2 } }, write, 20)).toMatchObject({
     hotKey: 'the partition { author: 1 } of `posts`',
     sizes: [{ cores: 8 }],
@@ -74,14 +74,14 @@ test('a hot key of a cache is named, and no number of nodes is suggested', async
 });
 
 test('more shards are not suggested for a query that every shard answers', async () => {
-  const write: Handler = (id, { db }) => db.posts.query({ id });
+  const write: TestHandler = (id, { db }) => db.posts.query({ id });
   const { sizes } = await measure({ db: { tables, shards: 2, cores: 2 } }, write, 40);
   expect(sizes.flatMap(Object.keys)).toEqual(['cores', 'replicas']);
 });
 
 test('the attempts of a handler that conflicts on a hot row count once', async () => {
   const key = { author: 1, id: 1 };
-  const write: Handler = async (_, { db }) => {
+  const write: TestHandler = async (_, { db }) => {
     for (let attempt = 0; attempt < 10; attempt += 1) {
       const row = await db.posts.get(key);
       if (!row) await db.posts.insert({ ...key, likes: 0 });
@@ -94,7 +94,7 @@ test('the attempts of a handler that conflicts on a hot row count once', async (
 });
 
 test('the advice for a scan starts with an index, and the size comes second', async () => {
-  const scan: Handler = (_, { db }) => db.posts.query({ likes: 1 });
+  const scan: TestHandler = (_, { db }) => db.posts.query({ likes: 1 });
   const { remedy } = await measure({ db: { tables, cores: 2 } }, scan, 15, fill);
   expect(remedy).toMatch(/^First make `db.posts.query` in `write` cheaper: add an index.*Otherwise, raise/);
 });
@@ -115,14 +115,14 @@ test('the rows of a scan are counted although it always times out', async () => 
 });
 
 test('a query for too many rows is not headlined as a hot key', async () => {
-  const readAll: Handler = (_, { db }) => db.posts.query({ author: 0 });
+  const readAll: TestHandler = (_, { db }) => db.posts.query({ author: 0 });
   const { headline, remedy } = await measure({ db: { tables, cores: 2 } }, readAll, 15, fill);
   expect(headline).not.toContain('hot key');
   expect(remedy).toMatch(/^First .*read fewer rows.*author: 0/);
 });
 
 test('the advice for a call in a loop starts with fewer calls', async () => {
-  const write: Handler = (author, { db }) =>
+  const write: TestHandler = (author, { db }) =>
     Promise.all(Array.from({ length: 12 }, (_, id) => db.posts.put({ author, id, likes: 0 })));
   expect((await measure({ db: { tables, cores: 2 } }, write, 2)).remedy).toMatch(/^First .*less often/);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from './handler-api.ts';
-import { run, type Handlers, type Setup } from './handlers-fixture.ts';
+import { run, type TestHandlers, type Setup } from './handlers-fixture.ts';
 import type { Exchange } from './workload.ts';
 
 const parts = { mail: {} };
@@ -10,17 +10,17 @@ const faults = [{ does: 'err', kind: 'service', share, atMs: 0 }];
 /** A request that takes this long has waited for a promise that is never settled. */
 const stuckMs = 500;
 
-function singleFlight(): Handlers {
+function singleFlight(): TestHandlers {
   let flight: Promise<unknown> | undefined;
   return { write: (_, { mail }) => (flight ??= mail.send({}).finally(() => (flight = undefined))) };
 }
 
-function mutex(): Handlers {
+function mutex(): TestHandlers {
   let last: Promise<unknown> = Promise.resolve();
   return { write: (_, { mail }) => (last = last.catch(() => undefined).then(() => mail.send({}))) };
 }
 
-function batcher({ setTimeout }: Stored): Handlers {
+function batcher({ setTimeout }: Stored): TestHandlers {
   let batch: Promise<unknown> | undefined;
   async function flushSoon(mail: Stored): Promise<unknown> {
     await new Promise((resolve) => setTimeout(resolve, 20));
@@ -65,7 +65,7 @@ describe.each(Object.entries({ singleFlight, mutex, batcher }))('with a %s', (_,
 });
 
 test('an instance loses its memory when one of its handlers crashes', async () => {
-  function counter(): Handlers {
+  function counter(): TestHandlers {
     let count = 0;
     return { write: () => (count += 1) };
   }

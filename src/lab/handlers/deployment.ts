@@ -10,10 +10,10 @@ import { destinationsOf } from './routes.ts';
 import { CacheNodes } from './stores/cache-nodes.ts';
 import { CacheClient } from './stores/cache.ts';
 import { failures } from './stores/call-error.ts';
-import { Database } from './stores/database.ts';
+import { SimulatedDatabase } from './stores/database.ts';
 import { ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
 import { DelayedMessages, mergeMessages, QueueClient } from './stores/queue.ts';
-import { Session } from './stores/session.ts';
+import { DatabaseSession } from './stores/session.ts';
 import { createDatabaseClient } from './stores/table-client.ts';
 import { thirdPartyClient, type Method } from './stores/third-party.ts';
 import type { Done, HandlerTask, Origin } from './task.ts';
@@ -33,7 +33,7 @@ interface AcquiredProcess {
 const crashChance = 0.4;
 
 export class Deployment {
-  readonly stores = new Map<ComponentState, Database | Objects>();
+  readonly stores = new Map<ComponentState, SimulatedDatabase | Objects>();
   /** How often each handler has run during the run. */
   readonly runs = new Map<string, number>();
   readonly log: string[];
@@ -218,10 +218,10 @@ export class Deployment {
     }
     switch (kind) {
       case 'database': {
-        const db = new Database(component, config.tables ?? {});
+        const db = new SimulatedDatabase(component, config.tables ?? {});
         component.contents = db;
         this.stores.set(component, db);
-        return (invocation) => createDatabaseClient(new Session(db, invocation));
+        return (invocation) => createDatabaseClient(new DatabaseSession(db, invocation));
       }
       case 'cache': {
         const cache = new CacheNodes(component, this.#run.journal);

@@ -1,9 +1,9 @@
 /** Adds what the handlers did to the engine's result: broken invariants, mistakes, stored data, stories and costs. */
 import { print } from '../../kit/print.ts';
 import type { Measurement } from '../engine/measure.ts';
-import type { Recorder } from '../engine/metrics/recorder.ts';
+import type { MetricsRecorder } from '../engine/metrics/recorder.ts';
 import type { Design } from '../model/design.ts';
-import type { Violation } from '../model/findings.ts';
+import type { ObjectiveViolation } from '../model/findings.ts';
 import { formatNumber } from '../model/format.ts';
 import type { HandlerStory, SearchSummary } from '../model/handler-findings.ts';
 import { applyPrices, type Prices } from '../model/prices.ts';
@@ -33,7 +33,7 @@ export interface EndedRun {
   state: RunState;
   users: Users;
   deployment: Deployment;
-  recorder: Recorder;
+  recorder: MetricsRecorder;
   waits: WaitLog;
   stop: Stop | undefined;
   prices: Prices;
@@ -123,12 +123,12 @@ export function tellHistory(
 }
 
 /** Their stories are the first of the result. */
-const violationsOf = (found: readonly [Violation, HandlerStory][]): Violation[] =>
+const violationsOf = (found: readonly [ObjectiveViolation, HandlerStory][]): ObjectiveViolation[] =>
   found.map(([violation], story) => ({ ...violation, story }));
 
 /** The mistake that ended the run, and the broken invariants, each with its story. */
-function findBreaches({ state, users, stop }: EndedRun): [Violation, HandlerStory][] {
-  const found = [...users.breaches].map(([invariant, breach]): [Violation, HandlerStory] => {
+function findBreaches({ state, users, stop }: EndedRun): [ObjectiveViolation, HandlerStory][] {
+  const found = [...users.breaches].map(([invariant, breach]): [ObjectiveViolation, HandlerStory] => {
     const { message, evidence, at, count } = breach;
     const isCounted = count > 1 && !state.injector;
     const text = isCounted ? `${message} This happened ${formatNumber(count)} times.` : message;
@@ -154,7 +154,7 @@ export function tellStop(state: RunState, { error, causes, handler, lastLine }: 
 }
 
 /** A request of the first operation that is too slow, and one of the first that fails too often. */
-function tellExamples(violations: readonly Violation[], run: EndedRun): HandlerStory[] {
+function tellExamples(violations: readonly ObjectiveViolation[], run: EndedRun): HandlerStory[] {
   const took = ({ sentAt, answeredAt }: Trail): number => answeredAt - sentAt;
   const examples = new Map<'slow' | 'failed', Trail>();
   for (const violation of violations) {
@@ -176,7 +176,10 @@ function tellExample(trail: Trail, { state, waits }: EndedRun): HandlerStory {
 }
 
 /** The requests that a missed objective has counted. */
-function requestsBehind({ rule, operation = '' }: Violation, { state, users, recorder }: EndedRun): Trail[] {
+function requestsBehind(
+  { rule, operation = '' }: ObjectiveViolation,
+  { state, users, recorder }: EndedRun,
+): Trail[] {
   const index = recorder.sim.operations.findIndex(({ traffic }) => traffic.name === operation);
   const isAboutFaults = rule === 'faultP99Ms' || rule === 'faultErrors';
   const { liveFrom } = state.journal;

@@ -16,8 +16,8 @@ import {
 } from '../engine/core/request.ts';
 import type { Simulation } from '../engine/core/simulation.ts';
 import type { CallState, ComponentState, Instance, Request } from '../engine/core/state.ts';
-import type { Recorder } from '../engine/metrics/recorder.ts';
-import { activities, downstream, Trace } from '../engine/metrics/trace.ts';
+import type { MetricsRecorder } from '../engine/metrics/recorder.ts';
+import { activities, downstream, CallTrace } from '../engine/metrics/trace.ts';
 import { spend, takeTrace } from '../engine/metrics/tracing.ts';
 import type { OperationState } from '../engine/workload/operation-state.ts';
 import { objectStoreMbps } from '../model/machines.ts';
@@ -37,7 +37,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
   readonly waits: WaitLog;
   readonly #sim: Simulation;
   readonly #deployment: Deployment;
-  #recorder: Recorder | undefined;
+  #recorder: MetricsRecorder | undefined;
   #onArrival: (operation: OperationState, key: number) => void = () => undefined;
   readonly #senders = new Map<Request, { done: Done; origin: Origin; wait: Wait | undefined }>();
   readonly #ticks = new Map<Task, Request>();
@@ -56,7 +56,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
   }
 
   /** Takes over the clients: an arrival now starts a user of the workload, whose requests are measured. */
-  connect(recorder: Recorder, onArrival: (operation: OperationState, key: number) => void): void {
+  connect(recorder: MetricsRecorder, onArrival: (operation: OperationState, key: number) => void): void {
     const sim = this.#sim;
     this.#recorder = recorder;
     this.#onArrival = onArrival;
@@ -97,7 +97,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     if (served) served.callIndex = (this.#hopOf(request, task)?.index ?? 0) + 1;
     if (served) served.pendingCalls += 1;
     // No client waits for a worker.
-    if (!component.isQueue) request.trace = new Trace(events.now, true);
+    if (!component.isQueue) request.trace = new CallTrace(events.now, true);
     if (origin.trail && request.trace) this.waits.startRequest(origin.trail, request.trace);
     const wait = origin.timing && this.waits.begin('call', origin.timing, task.site);
     this.#senders.set(request, { done, origin, wait });

@@ -3,8 +3,8 @@ import { sum } from '../../domain/sum.ts';
 import { print } from '../../kit/print.ts';
 import { random } from '../../kit/random.ts';
 import { createSimulation } from '../engine/core/create-simulation.ts';
-import { processEvents, startRun, type Run } from '../engine/core/event-loop.ts';
-import type { Measurement, Program, RunConfig } from '../engine/measure.ts';
+import { processEvents, startRun, type EngineRun } from '../engine/core/event-loop.ts';
+import type { Measurement, DesignProgram, RunConfig } from '../engine/measure.ts';
 import { buildResult } from '../engine/metrics/build-result.ts';
 import type { HandlerStory, SearchSummary } from '../model/handler-findings.ts';
 import type { SimulationResult } from '../model/result.ts';
@@ -23,7 +23,7 @@ import { keepTicking, tickFor, type TickDelay } from './schedules.ts';
 import type { Injector, SentCall } from './search/injector.ts';
 import type { AttemptRecorderClass } from './stepping/attempt-recorder.ts';
 import { Journal } from './story/journal.ts';
-import { Database } from './stores/database.ts';
+import { SimulatedDatabase } from './stores/database.ts';
 import { codeName } from './values.ts';
 import type { WorkMeter } from './work-meter.ts';
 import type { Script, Story, Workload } from './workload.ts';
@@ -45,7 +45,7 @@ export interface Code {
   /** Set in a run that records the histories of its items. */
   itemLog?: Journal['items'];
   /** Set in a run that measures demand. */
-  demand?: Run['sim']['demand'];
+  demand?: EngineRun['sim']['demand'];
   variation?: RunState['variation'];
 }
 
@@ -58,7 +58,7 @@ export interface History {
 /** A live system without data or traffic, whose caller sends the requests. */
 export interface ManualRun {
   state: RunState;
-  sim: Run['sim'];
+  sim: EngineRun['sim'];
   users: Users;
   deployment: Deployment;
   /** Resolves to the mistake that has ended the run, if one has. */
@@ -69,7 +69,7 @@ export class HandlerRun {
   readonly #config: RunConfig;
   readonly #onStep: Code['onStep'];
   readonly #state: RunState;
-  readonly #run: Run & { dispatcher: HandlerDispatcher };
+  readonly #run: EngineRun & { dispatcher: HandlerDispatcher };
   readonly #instant = new InstantNetwork();
   readonly #users: Users;
   readonly #script: Script<object>;
@@ -83,7 +83,7 @@ export class HandlerRun {
 
   constructor(config: RunConfig, code: Code, meter: WorkMeter, history?: History) {
     const { design, load, exact: { seed = 1, seconds = 10, faults = [], stopOnMiss } = {} } = config;
-    const program = config.program as Program;
+    const program = config.program as DesignProgram;
     const rng = random(seed);
     const sim = createSimulation(design, rng, {}, code.demand);
     const now = (): number => epoch + this.#instant.elapsedMs + sim.events.now;
@@ -289,7 +289,8 @@ export class HandlerRun {
     state.isLive = true;
     state.journal.liveFrom = state.now();
     this.#deployment.restart();
-    for (const store of this.#deployment.stores.values()) if (store instanceof Database) store.start();
+    for (const store of this.#deployment.stores.values())
+      if (store instanceof SimulatedDatabase) store.start();
     dispatcher.connect(recorder, ({ traffic: { name = '' } }, key) => {
       const arrive = recorder.ended || this.#story ? undefined : this.#script.arrivals[codeName(name)];
       if (arrive) void this.#guard(() => arrive(key));

@@ -9,15 +9,15 @@ import type { Code } from './handler-run.ts';
 import { runHandlers } from './run-handlers.ts';
 import type { Workload } from './workload.ts';
 
-export type Handler = (input: Stored, context: Stored) => unknown;
-export type Handlers = Record<string, Handler | undefined>;
+export type TestHandler = (input: Stored, context: Stored) => unknown;
+export type TestHandlers = Record<string, TestHandler | undefined>;
 export type TestWorkload = Workload<Record<string, (input: Stored) => Stored>>;
 
 export interface Setup {
   /** The service `api` calls all of these, unless it is given. */
   parts: Parts;
   /** Called for each process. */
-  handlers: (globals: Stored) => Handlers;
+  handlers: (globals: Stored) => TestHandlers;
   workload: TestWorkload;
   /** Requests per second, by operation. */
   rates?: Record<string, number>;

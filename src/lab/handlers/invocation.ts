@@ -12,8 +12,8 @@ import {
   raiseRelevance,
   relevance,
   unanswered,
-  type Attempt,
-  type Step,
+  type HandlerAttempt,
+  type TrailStep,
   type Trail,
 } from './trail.ts';
 import { copy, endOf, UsageError } from './values.ts';
@@ -23,7 +23,7 @@ import type { FaultKind } from './workload.ts';
 /** A fault, the call that it has hit, and when. */
 export interface InjectedFault {
   kind: FaultKind;
-  step: Step;
+  step: TrailStep;
   at: number;
 }
 
@@ -32,11 +32,11 @@ export interface FaultInjector {
   readonly pauseMs: number;
   /** The faults so far, and the steps that a story must show for them. */
   readonly injected: readonly FaultKind[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly TrailStep[];
   readonly hits: readonly InjectedFault[];
   /** See `World.race`. */
   race(first: () => Promise<unknown>, second?: () => Promise<unknown>): Promise<void>;
-  send(invocation: Invocation, step: Step, task: Task, done: Done): void;
+  send(invocation: Invocation, step: TrailStep, task: Task, done: Done): void;
 }
 
 /** Follows the learner's code while its steps are recorded. It must not change the run. */
@@ -45,7 +45,7 @@ export interface HandlerObserver {
   wrapHandler<F extends object>(invocation: Invocation, handler: F): F;
   /** The same for the function of a transaction, which a retry calls from outside the handler. */
   wrapTransaction<F extends object>(work: F): F;
-  onCall(invocation: Invocation, step: Step, result: Promise<unknown>): void;
+  onCall(invocation: Invocation, step: TrailStep, result: Promise<unknown>): void;
 }
 
 /** What the parts of a run with handlers share. */
@@ -82,7 +82,7 @@ export interface Process {
   /** Such as "instance 2 of `api`". */
   readonly name: string;
   /** By handler: the last call that it has made here. */
-  readonly lastCalls: Map<string, Step>;
+  readonly lastCalls: Map<string, TrailStep>;
   handlers: Exports;
   isAlive: boolean;
   /** The runs of handlers that have not ended. */
@@ -92,9 +92,9 @@ export interface Process {
 }
 
 /** A call in progress. It may send several tasks, as to several shards. */
-export interface Call {
+export interface ActiveCall {
   site: CallSite | undefined;
-  step: Step;
+  step: TrailStep;
   /** The partitions of a database that it is about, unless it reads all of them. */
   partitions?: StoreTask['partitions'];
   send: (task: Task) => Promise<Reply>;
@@ -119,7 +119,7 @@ export class Invocation {
   calls = 0;
   lastLine: number | undefined;
   readonly #process: Process;
-  readonly #attempt: Attempt;
+  readonly #attempt: HandlerAttempt;
   readonly #done: Done;
   #onEnd: (() => void) | undefined;
   #openCalls = 0;
@@ -159,7 +159,7 @@ export class Invocation {
     process.active = this;
   }
 
-  get attempt(): Attempt {
+  get attempt(): HandlerAttempt {
     return this.#attempt;
   }
 
@@ -167,7 +167,7 @@ export class Invocation {
     return this.isKilled || !this.#process.isAlive;
   }
 
-  get role(): Attempt['role'] {
+  get role(): HandlerAttempt['role'] {
     if (!this.task.to.isQueue) return 'service';
     return this.task.causes.length > 0 ? 'worker' : 'job';
   }
@@ -196,23 +196,23 @@ export class Invocation {
     else this.#onEnd = work;
   }
 
-  note(note: string, level: number = relevance.none): Step {
+  note(note: string, level: number = relevance.none): TrailStep {
     const details = { handler: this.handler, attempt: this.#attempt, note, relevance: level };
     return addStep(this.run.now(), this.causes, details);
   }
 
-  noteFault(note: string, level: number): Step {
+  noteFault(note: string, level: number): TrailStep {
     return Object.assign(this.note(note, level), { isFault: true });
   }
 
   /** Stops the handler. The caller must also fail its request. */
-  kill(note = 'crashes'): Step {
+  kill(note = 'crashes'): TrailStep {
     this.isKilled = true;
     return this.noteFault(note, relevance.repeated);
   }
 
   /** Fails everything that its process is running, and loses the memory and the timers of that process. */
-  crashProcess(note: string): Step {
+  crashProcess(note: string): TrailStep {
     const step = this.kill(note);
     this.#process.isAlive = false;
     for (const each of this.#process.running) {
@@ -230,7 +230,7 @@ export class Invocation {
   }
 
   /** Checks a write against what this handler read. `writer` made the value that it replaces. */
-  checkRace(id: string, current: unknown, writer: readonly Trail[] | undefined, step: Step): void {
+  checkRace(id: string, current: unknown, writer: readonly Trail[] | undefined, step: TrailStep): void {
     if (!this.seen.has(id) || this.seen.get(id) === current || writer === this.causes || !writer?.[0]) return;
     step.note = 'overwrites a value that another request wrote after this one had read';
     raiseRelevance(step, relevance.raced);
@@ -248,7 +248,7 @@ export class Invocation {
     to: ComponentState,
     name: string,
     args: readonly unknown[],
-    work: (call: Call) => Promise<unknown>,
+    work: (call: ActiveCall) => Promise<unknown>,
     line = this.run.line,
   ): Promise<never> {
     const { run, handler } = this;
@@ -319,7 +319,7 @@ export class Invocation {
     return site;
   }
 
-  #send(task: Task, site: CallSite | undefined, step: Step): Promise<Reply> {
+  #send(task: Task, site: CallSite | undefined, step: TrailStep): Promise<Reply> {
     const { run } = this;
     task.site = site;
     if (task.kind === 'store')

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from './handler-api.ts';
-import { run, type Handler, type Handlers, type Setup, type TestWorkload } from './handlers-fixture.ts';
+import {
+  run,
+  type TestHandler,
+  type TestHandlers,
+  type Setup,
+  type TestWorkload,
+} from './handlers-fixture.ts';
 import { formatStory } from './story/story-text.ts';
 import type { Exchange } from './workload.ts';
 
@@ -9,9 +15,10 @@ const tables = {
   seen: { columns: { request: 'number' }, partitionKey: ['request'] },
 };
 const read = async (_: unknown, { db }: Stored): Promise<number> => (await db.counts.get({ id: 1 }))?.n ?? 0;
-const increment: Handler = (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 });
-const readThenWrite: Handler = async (_, { db }) => db.counts.put({ id: 1, n: (await read(_, { db })) + 1 });
-const once: Handler = (request, { db }) =>
+const increment: TestHandler = (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 });
+const readThenWrite: TestHandler = async (_, { db }) =>
+  db.counts.put({ id: 1, n: (await read(_, { db })) + 1 });
+const once: TestHandler = (request, { db }) =>
   db.transaction(
     async (tx: Stored) => (await tx.seen.insert({ request })) && tx.counts.increment({ id: 1 }, { n: 1 }),
   );
@@ -32,7 +39,7 @@ const counting: TestWorkload = (world) => {
 };
 
 async function count(
-  handlers: Handlers | Setup['handlers'],
+  handlers: TestHandlers | Setup['handlers'],
   { db, parts, ...rest }: Partial<Setup> & { db?: object } = {},
 ) {
   const result = await run({
@@ -56,7 +63,7 @@ describe('handlers interleave', () => {
     );
   });
 
-  test.each<[string, Handler]>([
+  test.each<[string, TestHandler]>([
     ['an increment', increment],
     ['a transaction', (_, { db }) => db.transaction((tx: Stored) => readThenWrite(_, { db: tx }))],
     [
@@ -73,7 +80,7 @@ describe('handlers interleave', () => {
   });
 
   test('a transaction sees its own writes, and an exception undoes them', async () => {
-    const write: Handler = async (_, { db }) => {
+    const write: TestHandler = async (_, { db }) => {
       const undone = db.transaction(async (tx: Stored) => {
         await tx.counts.put({ id: 1, n: 1e6 });
         throw new Error(String(await read(_, { db: tx })));
@@ -85,13 +92,13 @@ describe('handlers interleave', () => {
   });
 
   test('transactions are serializable: two cannot both find a range empty', async () => {
-    const write: Handler = (request, { db }) =>
+    const write: TestHandler = (request, { db }) =>
       db.transaction(async (tx: Stored) => {
         const request0 = Math.floor(request / 4) * 4;
         const taken = await tx.seen.query({ request: { gte: request0, lt: request0 + 4 } });
         if (taken.length === 0) await tx.seen.insert({ request });
       });
-    const rows: Handler = async (_, { db }) =>
+    const rows: TestHandler = async (_, { db }) =>
       (await db.seen.query({})).map(({ request }: Stored) => Math.floor(request / 4));
     let groups: number[] = [];
     const workload: TestWorkload = (world) => ({
@@ -119,7 +126,7 @@ describe('faults reach the data', () => {
   });
 
   test('a crash between two writes leaves the first', async () => {
-    const write: Handler = async (request, { db }) =>
+    const write: TestHandler = async (request, { db }) =>
       (await db.seen.insert({ request })) && increment(request, { db });
     expect((await count({ write }, crashes)).broken).toEqual(['lost']);
   });
@@ -169,7 +176,7 @@ describe('faults reach the data', () => {
   });
 
   test('a cache keeps a count until its node crashes', async () => {
-    const handlers: Handlers = {
+    const handlers: TestHandlers = {
       write: (_, { cache }) => cache.increment('n'),
       read: (_, { cache }) => cache.get('n'),
     };
@@ -215,7 +222,7 @@ describe('faults reach the data', () => {
 });
 
 describe('a queue', () => {
-  const write: Handler = (request, { queue }) => queue.publish(request);
+  const write: TestHandler = (request, { queue }) => queue.publish(request);
   const queueWith = (settings: object) => ({ queue: { calls: [{ to: 'db' }], ...settings } });
 
   test('delivers a message again if its worker crashes', async () => {
@@ -244,7 +251,7 @@ describe('a queue', () => {
   });
 
   test('keeps up by batching what a single worker could not', async () => {
-    const queue: Handler = (messages, { db }) => db.counts.increment({ id: 1 }, { n: messages.length });
+    const queue: TestHandler = (messages, { db }) => db.counts.increment({ id: 1 }, { n: messages.length });
     const rates = { read: 0.01, write: 1_000 };
     expect((await count({ write, queue }, { rates, parts: queueWith({ batch: 10 }) })).missed).toEqual([]);
     expect((await count({ write, queue }, { rates, parts: queueWith({}) })).violations).toContainEqual(
@@ -299,7 +306,7 @@ test('clients upload to an object store, which notifies a queue, and download th
   ]).toEqual([1, 50, expect.closeTo(5)]);
 });
 
-test.each<[Handler | undefined, string]>([
+test.each<[TestHandler | undefined, string]>([
   [(_, { db }) => db.counts.put({ id: 1, m: 2 }), 'has no column `m`. Its columns are id, n.'],
   [(_, { db }) => db.counts.put({ id: 1 }), '`counts.n` must be a number, but it is missing.'],
   [(_, { db }) => db.counts.get({ id: '1' }), "`counts.id` must be a number, but it is '1'."],

@@ -10,7 +10,7 @@ export interface Access {
   after: unknown;
   /** Of a write: the end of its TTL, and in a transaction the call that made it. */
   expiresAt?: number | undefined;
-  statement?: Step | undefined;
+  statement?: TrailStep | undefined;
   /** Set if the values are only a few members of a sorted set. */
   isSortedSet?: boolean;
   /** Set if a query has returned it, without asking for its key. */
@@ -24,7 +24,7 @@ export const relevance = { none: 0, failed: 1, repeated: 2, stale: 3, lost: 4, r
 export const unanswered = 'no response';
 
 /** What a story needs of one run of a handler. A request has several if it is retried or publishes messages. */
-export interface Attempt {
+export interface HandlerAttempt {
   /** Its position among all runs of handlers, which is the same when the simulation is repeated. */
   number: number;
   handler: string;
@@ -36,13 +36,13 @@ export interface Attempt {
   process: { readonly name: string };
   startedAt: number;
   /** The last call that this handler had made in this process before. */
-  previousCall: Step | undefined;
-  calls: Step[];
+  previousCall: TrailStep | undefined;
+  calls: TrailStep[];
   hasSucceeded: boolean;
 }
 
 /** A `StoryStep` whose values are printed only if it is shown. */
-export interface Step {
+export interface TrailStep {
   at: number;
   /** Orders the steps that happen at the same time. */
   order: number;
@@ -54,7 +54,7 @@ export interface Step {
   component?: string;
   /** The kind of that component, in a handler's call. */
   callee?: ComponentState['config']['kind'];
-  attempt?: Attempt;
+  attempt?: HandlerAttempt;
   call?: string;
   query?: { table: string; filters: readonly { column: string; in?: ReadonlySet<unknown> }[]; limit: number };
   args?: readonly unknown[];
@@ -72,12 +72,12 @@ export interface Step {
   writes?: (() => Access)[];
 }
 
-export type StepDetails = Omit<Partial<Step>, 'at' | 'order' | 'causes'>;
+export type StepDetails = Omit<Partial<TrailStep>, 'at' | 'order' | 'causes'>;
 
 let lastOrder = 0;
 
 /** Every step has all fields, in one order, because objects of many shapes are slow to create and to read. */
-export function createStep(at: number, causes: readonly Trail[], details: StepDetails): Step {
+export function createStep(at: number, causes: readonly Trail[], details: StepDetails): TrailStep {
   lastOrder += 1;
   return {
     at,
@@ -100,24 +100,24 @@ export function createStep(at: number, causes: readonly Trail[], details: StepDe
     hasConflicted: details.hasConflicted,
     reads: details.reads,
     writes: details.writes,
-  } satisfies Record<keyof Step, unknown>;
+  } satisfies Record<keyof TrailStep, unknown>;
 }
 
 /** Makes a step the latest one. */
-export function moveStep(step: Step, at: number): void {
+export function moveStep(step: TrailStep, at: number): void {
   lastOrder += 1;
   step.at = at;
   step.order = lastOrder;
 }
 
 /** Adds a step to the trails of its causes. */
-export function addStep(at: number, causes: readonly Trail[], details: StepDetails): Step {
+export function addStep(at: number, causes: readonly Trail[], details: StepDetails): TrailStep {
   const step = createStep(at, causes, details);
   for (const trail of causes) trail.add(step);
   return step;
 }
 
-export function raiseRelevance(step: Step, level: number): void {
+export function raiseRelevance(step: TrailStep, level: number): void {
   step.relevance = Math.max(step.relevance, level);
   for (const trail of step.causes) trail.relevance = Math.max(trail.relevance, level);
 }
@@ -131,10 +131,10 @@ export class Trail {
   answeredAt = Infinity;
   ok = false;
   output: unknown;
-  readonly steps: Step[] = [];
-  readonly attempts: Attempt[] = [];
+  readonly steps: TrailStep[] = [];
+  readonly attempts: HandlerAttempt[] = [];
   /** What its handlers printed. It is kept apart from the steps, so that printing changes no explanation. */
-  readonly logs: Step[] = [];
+  readonly logs: TrailStep[] = [];
   relevance: number = relevance.none;
   /** The other request of a lost update. */
   racedWith: Trail | undefined;
@@ -151,7 +151,7 @@ export class Trail {
     this.isJob = isJob;
   }
 
-  add(step: Step): void {
+  add(step: TrailStep): void {
     this.steps.push(step);
     this.relevance = Math.max(this.relevance, step.relevance);
   }

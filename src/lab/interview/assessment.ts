@@ -4,8 +4,8 @@ import type { InterviewSkill } from '../../domain/course/lesson.ts';
 import { admit } from '../challenge/admit.ts';
 import { describeCost } from '../challenge/describe.ts';
 import type { SubmittedDesign } from '../challenge/judge-submission.ts';
-import type { Verdict } from '../challenge/judge.ts';
-import type { Challenge, Stage } from '../challenge/schema.ts';
+import type { ChallengeVerdict } from '../challenge/judge.ts';
+import type { Challenge, ChallengeStage } from '../challenge/schema.ts';
 import type { Measurement } from '../engine/measure.ts';
 import {
   currentStage,
@@ -30,7 +30,7 @@ export function summariseVerdict(
   challenge: Challenge,
   attempt: Attempt,
   design: SubmittedDesign,
-  verdict: Verdict<Measurement>,
+  verdict: ChallengeVerdict<Measurement>,
 ): Pick<Answer, 'design' | 'marks' | 'failures' | 'measured' | 'origin' | 'points'> {
   const unpassed = verdict.scenarios.filter(({ state }) => state !== 'passed');
   const failures = unpassed.map(({ id, title, missed }): Failure => ({
@@ -96,7 +96,7 @@ function isSameCheck(one: Failure, other: Failure): boolean {
   return one.scenario === other.scenario && isAboutBudget(one) === isAboutBudget(other);
 }
 
-export function stageOutcomes(attempt: Attempt, stages: readonly Stage[]): StageOutcome[] {
+export function stageOutcomes(attempt: Attempt, stages: readonly ChallengeStage[]): StageOutcome[] {
   const allFailures = ownAnswers(attempt)
     .toReversed()
     .flatMap(({ failures }) => failures);
@@ -150,7 +150,7 @@ export function markEstimates(attempt: Attempt): MarkedEstimate[] {
 /** The skills in which a finished attempt had trouble, in the order of the interview. */
 export function weakSkills(
   attempt: Attempt,
-  stages: readonly Stage[],
+  stages: readonly ChallengeStage[],
   questions: readonly ClarifyingQuestion[] = [],
 ): InterviewSkill[] {
   const outcomes = stageOutcomes(attempt, stages);

@@ -1,7 +1,7 @@
 /** One attempt at a mock interview, as it is stored, and the events that change it. */
 import { countStages, interviewMinutes } from '../../domain/course/challenge.ts';
 import { z } from '../../domain/zod.ts';
-import type { Stage } from '../challenge/schema.ts';
+import type { ChallengeStage } from '../challenge/schema.ts';
 import { coachingPointSchema } from './coaching-point.ts';
 
 /** The indexes of the steps in `interview-plan.ts`. */
@@ -149,7 +149,7 @@ export function phaseDurationsMs({ phaseStartsMs, countedMs }: Attempt): number[
 }
 
 /** The stage that has the normal load is about scaling. Those before it are about the data model, and the rest about failures. */
-export function phaseOfStage(stages: readonly Stage[], index: number): number {
+export function phaseOfStage(stages: readonly ChallengeStage[], index: number): number {
   const scaling = stages.findIndex(({ scenarios }) => scenarios.includes('normal'));
   if (index < scaling) return phases.dataModel;
   return index === scaling ? phases.scaling : phases.failures;
@@ -169,7 +169,7 @@ export function currentStage(attempt: Attempt): number {
 /** Leaves the current question without passing it. */
 export function skipStage(
   attempt: Attempt,
-  stages: readonly Stage[],
+  stages: readonly ChallengeStage[],
   now: number,
   supplied?: SuppliedDesign,
 ): Attempt {
@@ -184,7 +184,7 @@ export const ownAnswers = ({ answers }: Attempt): Answer[] =>
   answers.filter(({ origin }) => origin !== 'supplied');
 
 /** Passing a stage brings the next question, and with it the phase of that question. */
-export function addAnswer(attempt: Attempt, answer: Answer, stages: readonly Stage[]): Attempt {
+export function addAnswer(attempt: Attempt, answer: Answer, stages: readonly ChallengeStage[]): Attempt {
   const answered = { ...attempt, answers: [...attempt.answers, answer] };
   const passed = countStages(answer.marks);
   return enterPhase(answered, phaseOfStage(stages, passed), answer.at);

@@ -1,14 +1,14 @@
 import { CourseError } from '../../domain/course-error.ts';
 import { checkDesign } from './check-design.ts';
-import type { Change, Design, DesignFile } from './design.ts';
+import type { DesignChange, Design, DesignFile } from './design.ts';
 
 const emptyDraft = { parts: {} };
 
 /** A design before validation and defaults. Steps and the reader's edits apply to this form. */
-export type Draft = Omit<Change, 'parts'> & { parts: Record<string, Record<string, unknown>> };
+export type Draft = Omit<DesignChange, 'parts'> & { parts: Record<string, Record<string, unknown>> };
 
 /** Returns a new draft with the change applied. */
-export function applyChange(draft: Draft, { parts, ...rest }: Partial<Change>): Draft {
+export function applyChange(draft: Draft, { parts, ...rest }: Partial<DesignChange>): Draft {
   const next = new Map(Object.entries(draft.parts));
   for (const [id, settings] of Object.entries(parts ?? {})) {
     if (settings === null) next.delete(id);

@@ -3,7 +3,7 @@ import { describeIssue } from '../../domain/describe-issue.ts';
 import { sum } from '../../domain/sum.ts';
 import type { Component } from './components.ts';
 import { findExcess, findOversizedInput } from './design-limits.ts';
-import { designSchema, type Design, type Fault } from './design.ts';
+import { designSchema, type Design, type ComponentFault } from './design.ts';
 import { changesTraffic, targetsOf } from './fault-targets.ts';
 import { isKind, isProxy } from './kinds.ts';
 import { trafficOf, type Traffic } from './traffic.ts';
@@ -150,7 +150,11 @@ function findOperationProblems(
   return problems;
 }
 
-function findFaultProblem(fault: Fault, design: Design, streams: readonly Traffic[]): string | undefined {
+function findFaultProblem(
+  fault: ComponentFault,
+  design: Design,
+  streams: readonly Traffic[],
+): string | undefined {
   const { part, does, operation, role, zone } = fault;
   if (part !== undefined && !Object.hasOwn(design.parts, part))
     return `a fault names \`${part}\`, which is not a component: ${suggestIds(design.parts)}.`;

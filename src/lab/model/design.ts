@@ -1,10 +1,10 @@
 import { z } from '../../domain/zod.ts';
 import { componentId } from './call.ts';
 import { componentSchema } from './components.ts';
-import { faultSchema, type Fault } from './fault.ts';
+import { faultSchema, type ComponentFault } from './fault.ts';
 import { objectiveSchema, type Objective } from './operation.ts';
 
-export { faultSchema, objectiveSchema, type Fault, type Objective };
+export { faultSchema, objectiveSchema, type ComponentFault, type Objective };
 
 const sentence = z.string().min(20).max(240).regex(/[.?]$/, 'must be a sentence');
 const title = z.string().min(3).max(60);
@@ -15,7 +15,7 @@ export const incidentSchema = z.strictObject({
   about: sentence,
   faults: z.array(faultSchema).min(1),
 });
-export type Incident = z.infer<typeof incidentSchema>;
+export type DesignIncident = z.infer<typeof incidentSchema>;
 
 /** The input of `simulate`. `parts` holds the components by ID. Calls start at clients and form no cycle. */
 export const designSchema = z.strictObject({
@@ -36,7 +36,7 @@ export const changeSchema = z.strictObject({
   faults: z.array(z.unknown()).optional(),
   incidents: z.array(z.unknown()).optional(),
 });
-export type Change = z.infer<typeof changeSchema>;
+export type DesignChange = z.infer<typeof changeSchema>;
 
 /** One step in a design's growth: the change, and in `gives` the next bottleneck with its approximate load. */
 export const stepSchema = z.strictObject({
@@ -61,7 +61,7 @@ export const stepSchema = z.strictObject({
     .optional()
     .describe('the measured bottleneck and limit; omit it if the step has none'),
 });
-export type Step = z.infer<typeof stepSchema>;
+export type DesignStep = z.infer<typeof stepSchema>;
 
 /** A file of `content/designs/`: a system that grows step by step from an empty design. */
 export const designFileSchema = z.strictObject({

@@ -1,19 +1,19 @@
 import type { Component } from './components.ts';
-import type { Design, Fault } from './design.ts';
+import type { Design, ComponentFault } from './design.ts';
 import { machineCount } from './kinds.ts';
 import { zoneNames } from './setting-values.ts';
 
 /** Whether a fault changes what clients send, as opposed to breaking a component. */
-export const changesTraffic = ({ does }: Pick<Fault, 'does'>): boolean =>
+export const changesTraffic = ({ does }: Pick<ComponentFault, 'does'>): boolean =>
   does === 'surge' || does === 'hot-key' || does === 'flood';
 
 /** The IDs of the components that a fault can act on. */
-export const targetsOf = ({ parts }: Pick<Design, 'parts'>, fault: Fault): string[] =>
+export const targetsOf = ({ parts }: Pick<Design, 'parts'>, fault: ComponentFault): string[] =>
   Object.entries(parts)
     .filter(([id, component]) => (fault.part ?? id) === id && accepts(component, fault))
     .map(([id]) => id);
 
-function accepts(component: Component, fault: Fault): boolean {
+function accepts(component: Component, fault: ComponentFault): boolean {
   const { does, part, kind, role, zone } = fault;
   if (kind !== undefined && kind !== component.kind) return false;
   if (changesTraffic(fault)) return (part ?? kind) !== undefined || component.kind === 'clients';

@@ -57,4 +57,4 @@ export const faultSchema = z.strictObject({
   times: z.number().min(0).max(1e7).default(10),
   share: z.number().min(0).max(1).default(1),
 });
-export type Fault = z.infer<typeof faultSchema>;
+export type ComponentFault = z.infer<typeof faultSchema>;

@@ -1,4 +1,4 @@
-import type { Fault } from './design.ts';
+import type { ComponentFault } from './design.ts';
 import type { Overload } from './overload.ts';
 
 /** What happened to the data of the requests sent in the measurement window. All but the last are counts. */
@@ -68,7 +68,7 @@ export const violationRules = [
 ] as const;
 
 /** One way in which a run misses the objective. */
-export interface Violation {
+export interface ObjectiveViolation {
   rule: (typeof violationRules)[number];
   text: string;
   /** The ID of the invariant, if that is the rule. */
@@ -150,6 +150,6 @@ export interface TimelineEntry {
   /** Its name in a plot: a fault, which lasts `forMs`, its `detection` or a `failover`. */
   label?: string;
   /** Set if it is the start of a fault, or a failover. */
-  event?: Fault['does'] | 'failover';
+  event?: ComponentFault['does'] | 'failover';
   forMs?: number;
 }

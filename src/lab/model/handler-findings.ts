@@ -120,7 +120,7 @@ export interface RecordedHistory {
 }
 
 /** One fault at one call of a story, and what follows from it. */
-export interface Move {
+export interface FaultMove {
   call: number;
   fault: FaultKind;
   /** The IDs of the invariants that break first. A history ends there. */
@@ -131,7 +131,7 @@ export interface Move {
 /** A story without faults, and every move in it. */
 export interface Survey {
   story: HandlerStory;
-  moves: Move[];
+  moves: FaultMove[];
 }
 
 /** What a search for faults has tried. */

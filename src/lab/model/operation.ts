@@ -97,4 +97,4 @@ export const operationSchema = z.strictObject({
   wants: dependencies.describe('should have served the request, or the response is degraded'),
   objective: operationObjectiveSchema.default({}),
 });
-export type Operation = z.infer<typeof operationSchema>;
+export type DesignOperation = z.infer<typeof operationSchema>;

@@ -17,7 +17,7 @@ export const sizeSettings = [
   'maxInstances',
 ] as const;
 export type SizeSetting = (typeof sizeSettings)[number];
-export type Size = Partial<Record<SizeSetting, number>>;
+export type ComponentSize = Partial<Record<SizeSetting, number>>;
 
 /** The values that a challenge allows. A setting that is left out is fixed. */
 export type SizeChoices = Partial<Record<SizeSetting, number[] | { min: number; max: number }>>;
@@ -54,7 +54,7 @@ export interface Overload {
   /** Set if one key or row is too much for its machine, so that more shards or nodes do not help. */
   hotKey?: string | undefined;
   /** Alternative changes of settings, each of which gives it enough. Empty if no allowed size does. */
-  sizes: Size[];
+  sizes: ComponentSize[];
   /** The largest first. */
   sources: DemandSource[];
   /** As sentences: `Database needs 5 times the CPU that it has.`, and what to do about it. */

@@ -1,6 +1,6 @@
 /** What running a failed test again, with one thing changed, has shown. */
 import type { FaultKind } from '../handlers/workload.ts';
-import type { Violation } from './findings.ts';
+import type { ObjectiveViolation } from './findings.ts';
 
 export type RerunChange =
   | {
@@ -28,7 +28,7 @@ export type Rerun = RerunChange & { outcome: 'passes' | 'fails' };
 
 /** The invariant behind the story with this index, unless an overload or an exception comes first and may explain it. */
 export function invariantToExplain(
-  { violations }: { violations: readonly Violation[] },
+  { violations }: { violations: readonly ObjectiveViolation[] },
   story: number,
 ): string | undefined {
   if (violations[0]?.rule !== 'invariant') return undefined;

@@ -2,7 +2,7 @@ import type {
   DataResult,
   Explanation,
   Stability,
-  Violation,
+  ObjectiveViolation,
   LatencySummary,
   TimelineEntry,
 } from './findings.ts';
@@ -23,7 +23,7 @@ export const failureCauses = [
 export type FailureCause = (typeof failureCauses)[number];
 
 /** The requests that failed for one cause at one component. `share` is relative to all requests sent. */
-export interface Failure {
+export interface FailedRequests {
   cause: FailureCause;
   part: string;
   count: number;
@@ -182,12 +182,12 @@ export interface SimulationResult extends OperationResult {
   /** Requests per second that succeeded in time. */
   goodput: number;
   /** The causes of errors, the most frequent first. */
-  failures: Failure[];
+  failures: FailedRequests[];
   /** Whether the objective is met, and a sentence for each violation. */
   met: boolean;
   missed: string[];
   /** The same violations as data. */
-  violations: Violation[];
+  violations: ObjectiveViolation[];
   /** False if the run was cut short, or is too short to show what the objective asks. `met` is then false. */
   judged: boolean;
   /** Set if `stopOnMiss` ended the run. The result then covers only `seconds`. */

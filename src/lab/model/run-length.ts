@@ -1,4 +1,4 @@
-import type { Design, Fault } from './design.ts';
+import type { Design, ComponentFault } from './design.ts';
 import { countCalls, flowsOf, trafficOf } from './traffic.ts';
 
 /** The total arrival rate at a load factor. */
@@ -41,7 +41,11 @@ export function warmUpMsFor(design: Design, { ms, load }: { ms: number; load: nu
 /** The measurement window: long enough for `requests`, and extending well past the last fault. */
 export function secondsFor(
   design: Design,
-  { load, faults, requests = 100_000 }: { load: number; faults: readonly Fault[]; requests?: number },
+  {
+    load,
+    faults,
+    requests = 100_000,
+  }: { load: number; faults: readonly ComponentFault[]; requests?: number },
 ): number {
   const lastMs = faults.reduce((last, { atMs, forMs }) => Math.max(last, atMs + forMs), 0);
   return Math.max((requests * sampleShare(design)) / ratePerSecond(design, load), (lastMs / 1_000) * 1.5);

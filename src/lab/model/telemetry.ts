@@ -35,7 +35,7 @@ export interface ComponentTelemetry extends RequestCounts {
 export type SpanOutcome = 'ok' | 'miss' | 'error' | 'rejected' | 'timeout' | 'cancelled' | 'unfinished';
 
 /** A client's request, an attempt at a call, or an attempt at a task, which includes its wait in the queue. */
-export interface Span {
+export interface TelemetrySpan {
   /** The ID of the clients, the callee or the queue. */
   part: string;
   isTask: boolean;
@@ -43,14 +43,14 @@ export interface Span {
   startMs: number;
   endMs: number;
   outcome: SpanOutcome;
-  children: Span[];
+  children: TelemetrySpan[];
 }
 
 /** The traces of two requests of one operation. They can be the same one. */
 export interface TraceSample {
   operation: string | undefined;
-  first: Span;
-  slowest: Span;
+  first: TelemetrySpan;
+  slowest: TelemetrySpan;
 }
 
 export interface TelemetryInterval {

@@ -1,9 +1,9 @@
 import type { Call } from './call.ts';
 import type { Design } from './design.ts';
-import type { Operation } from './operation.ts';
+import type { DesignOperation } from './operation.ts';
 
 /** One stream of requests: a named operation, or everything that clients without named operations send. */
-export interface Traffic extends Omit<Operation, 'type'> {
+export interface Traffic extends Omit<DesignOperation, 'type'> {
   name: string | undefined;
   /** The ID of the component that sends it. */
   clients: string;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Term } from '../../domain/course/glossary.ts';
+import type { GlossaryTerm } from '../../domain/course/glossary.ts';
 import { lessonCards, readCards, rebaseCards } from './cards.ts';
 
 const question = (text: string) => `<Question>
@@ -11,7 +11,7 @@ ${text}
 </Choice>
 </Question>
 `;
-const term = (name: string, lesson = 'caching/lru'): Term => ({
+const term = (name: string, lesson = 'caching/lru'): GlossaryTerm => ({
   id: name,
   term: name,
   aliases: [],
@@ -20,7 +20,7 @@ const term = (name: string, lesson = 'caching/lru'): Term => ({
   see: [],
   file: 'content/glossary/caching.json',
 });
-const cardsOf = (mdx: string, terms: Term[] = []) =>
+const cardsOf = (mdx: string, terms: GlossaryTerm[] = []) =>
   lessonCards({ id: 'caching/lru', data: { topic: 'LRU caching' } as never, mdx }, terms).cards;
 
 test('a card has the question and choices on the front, and the explained answer on the back', () => {

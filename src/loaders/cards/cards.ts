@@ -3,7 +3,7 @@ import { mdxToHast } from 'satteri';
 import { CourseError } from '../../domain/course-error.ts';
 import { chooseCards, type Card, type LessonCards } from '../../domain/course/card.ts';
 import { firstIdOf } from '../../domain/course/former-lessons.ts';
-import type { Term } from '../../domain/course/glossary.ts';
+import type { GlossaryTerm } from '../../domain/course/glossary.ts';
 import type { Part } from '../../domain/course/lesson.ts';
 import { escapeHtml } from '../../domain/text.ts';
 import { attributeOf } from '../lessons/mdx-tree.ts';
@@ -39,7 +39,10 @@ export const readCards = cachedInBuild(async (): Promise<PartCards<LessonDeck>[]
 });
 
 /** The cards of one lesson; `terms` is the whole glossary. */
-export function lessonCards({ id, data, mdx }: Omit<LessonFile, 'file'>, terms: readonly Term[]): LessonDeck {
+export function lessonCards(
+  { id, data, mdx }: Omit<LessonFile, 'file'>,
+  terms: readonly GlossaryTerm[],
+): LessonDeck {
   const tree = mdxToHast(mdx, { features: { smartPunctuation: true }, position: false }) as LessonNode;
   const firstId = firstIdOf({ id, data });
   const questions = inNumberedOrder(findComponents(tree, 'Question'), id).flatMap((question) =>
@@ -105,7 +108,7 @@ function questionCard(question: LessonNode, lesson: string, page: string): Card[
   ];
 }
 
-const termCard = ({ id, term, means }: Term, lesson: string): Card => ({
+const termCard = ({ id, term, means }: GlossaryTerm, lesson: string): Card => ({
   id: `${lesson}/t-${id}`,
   ask: `<p>What does <em>${escapeHtml(term)}</em> mean?</p>`,
   answer: `<p>${escapeHtml(means)}</p>`,

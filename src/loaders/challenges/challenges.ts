@@ -18,7 +18,7 @@ import {
   soundTricksSchema,
   type Challenge,
   type HandlerEdit,
-  type Impostor,
+  type ChallengeImpostor,
   type NamedDesign,
   type Reference,
   type Scenario,
@@ -33,7 +33,7 @@ import {
 import { interviewScriptSchema, type InterviewScript } from '../../lab/interview/script.ts';
 import type { WhiteboardQuestion } from '../../lab/interview/whiteboard.ts';
 import { applyChange } from '../../lab/model/change.ts';
-import type { Change } from '../../lab/model/design.ts';
+import type { DesignChange } from '../../lab/model/design.ts';
 import { violationRules } from '../../lab/model/findings.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { closestMatches } from '../closest-matches.ts';
@@ -61,7 +61,7 @@ export interface LoadedChallenge {
   /** Including the private ones, which the site must not contain. */
   scenarios: Scenario[];
   references: Reference[];
-  impostors: Impostor[];
+  impostors: ChallengeImpostor[];
   /** The sources of the workload, by path. Empty without handlers. */
   workloadFiles: Files;
   /** Undefined without `tricks.yaml`. */
@@ -204,7 +204,7 @@ export async function loadChallenge(
       from,
       parts: change,
       handlers: edits,
-    }: { from: string; parts: Change['parts']; handlers: HandlerEdit[] },
+    }: { from: string; parts: DesignChange['parts']; handlers: HandlerEdit[] },
   ): Promise<NamedDesign> => {
     const place = `\`${folder}.yaml\`, \`${name}\``;
     const base = bases.get(from);
@@ -228,7 +228,7 @@ export async function loadChallenge(
   }
   const targets = ['normal', 'budget', ...Object.keys(hidden)];
   const known = [...Object.keys(rules?.invariants ?? {}), ...violationRules];
-  const impostors: Impostor[] = [];
+  const impostors: ChallengeImpostor[] = [];
   for (const [name, { from, parts, handlers: edits, ...claim }] of Object.entries(failing)) {
     if (!targets.includes(claim.scenario))
       report(`\`impostors.yaml\`, \`${name}\``, [`\`scenario\` must be one of \`${targets.join('`, `')}\`.`]);

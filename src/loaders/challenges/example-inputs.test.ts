@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { admit } from '../../lab/challenge/admit.ts';
 import { normalScenario, scenarioRun } from '../../lab/challenge/judge.ts';
 import type { Challenge, NamedDesign } from '../../lab/challenge/schema.ts';
-import type { Action, Replay } from '../../lab/handlers/console/actions.ts';
+import type { Action, ConsoleReplay } from '../../lab/handlers/console/actions.ts';
 import { replayActions } from '../../lab/handlers/console/replay.ts';
 import type { Code } from '../../lab/handlers/handler-run.ts';
 import { resultOf } from '../../lab/handlers/handlers-fixture.ts';
@@ -28,7 +28,7 @@ async function replay(
   challenge: Challenge,
   { parts, handlers = '' }: NamedDesign,
   actions: Action[],
-): Promise<Replay> {
+): Promise<ConsoleReplay> {
   const run = scenarioRun(challenge, admit(challenge, parts).design as Design, normalScenario(challenge));
   const { code } = transformSync(handlers, { loader: 'ts', format: 'cjs' });
   const workload = evaluate(run.program?.workload ?? '')['default'] as Code['workload'];

@@ -1,13 +1,13 @@
 /** Makes up an input for each method of a challenge's `Api`, from its types and the names of its fields. */
 import ts from 'typescript';
-import { apiFile, readApi, type Method } from './read-api.ts';
+import { apiFile, readApi, type ApiMethod } from './read-api.ts';
 
 const maxDepth = 4;
 
 export function examplesFromTypes(api: string): Map<string, unknown> {
   const { checker, methods } = readApi(api);
 
-  function exampleOf(given: ts.Type, field: string, earlier: readonly Method[], depth: number): unknown {
+  function exampleOf(given: ts.Type, field: string, earlier: readonly ApiMethod[], depth: number): unknown {
     const present = given.getNonNullableType();
     const type = (present.isUnion() && present.types[0]) || present;
     if (type.isStringLiteral() || type.isNumberLiteral()) return type.value;
@@ -38,7 +38,7 @@ export function examplesFromTypes(api: string): Map<string, unknown> {
 }
 
 /** Refers to the earlier response that seems to supply a field. */
-function variableFor(field: string, type: ts.Type, earlier: readonly Method[]): string | undefined {
+function variableFor(field: string, type: ts.Type, earlier: readonly ApiMethod[]): string | undefined {
   for (const { name, input, output } of earlier) {
     // The caller chooses it.
     if (input?.getProperty(field)) return undefined;

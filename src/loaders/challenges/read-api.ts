@@ -4,7 +4,7 @@ import ts from 'typescript';
 export const apiFile = '/api.ts';
 const labTypes = "declare module 'lockstep/lab' { export interface MediaFile { kb: number } }";
 
-export interface Method {
+export interface ApiMethod {
   name: string;
   input: ts.Type | undefined;
   output: ts.Type | undefined;
@@ -12,7 +12,7 @@ export interface Method {
   isOverloaded: boolean;
 }
 
-export function readApi(api: string): { checker: ts.TypeChecker; methods: Method[] } {
+export function readApi(api: string): { checker: ts.TypeChecker; methods: ApiMethod[] } {
   const program = compile(api);
   return { checker: program.getTypeChecker(), methods: methodsOf(program) };
 }
@@ -34,7 +34,7 @@ function compile(api: string): ts.Program {
   return ts.createProgram(Object.keys(sources), options, host);
 }
 
-function methodsOf(program: ts.Program): Method[] {
+function methodsOf(program: ts.Program): ApiMethod[] {
   const checker = program.getTypeChecker();
   const module = checker.getSymbolAtLocation(program.getSourceFile(apiFile) as ts.SourceFile);
   const api = module && checker.tryGetMemberInModuleExports('Api', module);

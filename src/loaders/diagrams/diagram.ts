@@ -1,6 +1,6 @@
 import { CourseError } from '../../domain/course-error.ts';
 import { htmlText } from '../lessons/html-text.ts';
-import { DiagramError, type Drawing } from './drawing.ts';
+import { DiagramError, type RenderedDiagram } from './drawing.ts';
 import { drawGraph } from './graph.ts';
 import { drawSequence } from './sequence.ts';
 
@@ -32,7 +32,11 @@ export const malformedDiagramError = (file: string): CourseError =>
   );
 
 /** Renders a diagram. Throws a `CourseError` that names `file` and the line in `source`. */
-export async function drawDiagram(diagram: DiagramSource, file: string, source: string): Promise<Drawing> {
+export async function drawDiagram(
+  diagram: DiagramSource,
+  file: string,
+  source: string,
+): Promise<RenderedDiagram> {
   const { language, text } = diagram;
   try {
     if (language === 'dot') return await drawGraph(text);

@@ -2,7 +2,7 @@
  * A rendered diagram. `narrow` replaces `svg` on phones if they need another layout. Lengths are CSS pixels at the
  * default font size; the page scales them with the text.
  */
-export interface Drawing {
+export interface RenderedDiagram {
   svg: string;
   narrow?: string;
 }

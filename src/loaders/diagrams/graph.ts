@@ -1,5 +1,5 @@
 import { instance, type Viz } from '@viz-js/viz';
-import { columnWidth, DiagramError, svgElement, maxDiagramWidth, type Drawing } from './drawing.ts';
+import { columnWidth, DiagramError, svgElement, maxDiagramWidth, type RenderedDiagram } from './drawing.ts';
 
 const graphviz: Promise<Viz> = instance();
 
@@ -28,7 +28,7 @@ const edgeAttributes = { fontname: 'Arial', fontsize: 13, arrowsize: 0.65, arrow
  * Renders a DOT graph. Unless the source sets `rankdir`, the layout is horizontal where it fits and vertical
  * otherwise. Colours are CSS classes (`class="accent"`).
  */
-export async function drawGraph(text: string): Promise<Drawing> {
+export async function drawGraph(text: string): Promise<RenderedDiagram> {
   if (/\brankdir\b/.test(text)) return { svg: requirePhoneWidth(await layOut(text, 'TB')).svg };
   const across = await layOut(text, 'LR');
   if (across.width <= columnWidth.narrow) return { svg: across.svg };

@@ -1,4 +1,4 @@
-import { columnWidth, DiagramError, svgElement, type Drawing } from './drawing.ts';
+import { columnWidth, DiagramError, svgElement, type RenderedDiagram } from './drawing.ts';
 import { SequenceRenderer } from './sequence-renderer.ts';
 import { parseSequence, type Sequence } from './sequence-parser.ts';
 import { textWidth } from './text-metrics.ts';
@@ -6,7 +6,7 @@ import { textWidth } from './text-metrics.ts';
 const maxParticipants = 5;
 
 /** Renders a sequence diagram, with time running downwards. `sequence-parser.ts` describes the syntax. */
-export function drawSequence(text: string): Drawing {
+export function drawSequence(text: string): RenderedDiagram {
   const sequence = parseSequence(text);
   const { participants } = sequence;
   const excess = participants[maxParticipants];

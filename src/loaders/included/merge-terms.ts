@@ -1,4 +1,4 @@
-import { findTerm, namesOf, type Term } from '../../domain/course/glossary.ts';
+import { findTerm, namesOf, type GlossaryTerm } from '../../domain/course/glossary.ts';
 import { includedIds, includedSources } from './included.ts';
 
 const termTag = /<Term(?:\s+id="([^"]+)")?\s*>([^]*?)<\/Term>/g;
@@ -7,7 +7,7 @@ const termTag = /<Term(?:\s+id="([^"]+)")?\s*>([^]*?)<\/Term>/g;
  * The course's own terms, and the built-in ones that included lessons teach or included texts use. One of its own
  * replaces a built-in term with which it shares its ID or a name.
  */
-export function mergeTerms(own: readonly Term[], builtIn: readonly Term[]): Term[] {
+export function mergeTerms(own: readonly GlossaryTerm[], builtIn: readonly GlossaryTerm[]): GlossaryTerm[] {
   const lessons = new Set<string | undefined>(includedIds('lessons'));
   const tags = includedSources().flatMap((mdx) => [...mdx.matchAll(termTag)]);
   const words = new Set(tags.map(([, id, text = '']) => id ?? text.replaceAll(/[*_`]/g, '')));
@@ -26,5 +26,5 @@ export function mergeTerms(own: readonly Term[], builtIn: readonly Term[]): Term
   ];
 }
 
-const isSameTerm = (one: Term, other: Term): boolean =>
+const isSameTerm = (one: GlossaryTerm, other: GlossaryTerm): boolean =>
   one.id === other.id || namesOf(one).some((name) => namesOf(other).includes(name));

@@ -5,37 +5,37 @@ import { fenceOptions, goalIdentity, type GoalIdentity } from '../lessons/fence-
 import { descendants, type MdxNode } from '../lessons/mdx-tree.ts';
 
 /** The text of a code block. `line` is that of its opening fence. */
-export interface Script {
+export interface SqlScript {
   line: number;
   text: string;
 }
 
 /** A block whose output the page shows: a cell, which readers can run, or a statement that must be rejected. */
-export interface ShownBlock extends Script {
+export interface ShownBlock extends SqlScript {
   file: string;
   isCell: boolean;
-  setup: Script[];
+  setup: SqlScript[];
   /** The SQLSTATEs of the errors that it must cause, in order. */
   errors: string[];
-  goal?: Goal;
+  goal?: SqlGoalBlock;
 }
 
-export interface Goal extends GoalIdentity {
+export interface SqlGoalBlock extends GoalIdentity {
   title: string;
   pages: number | undefined;
   keeps: string[] | undefined;
-  checks: (Script & SqlCheck)[];
-  solution?: Script;
+  checks: (SqlScript & SqlCheck)[];
+  solution?: SqlScript;
   /** Further answers that must meet the goal. */
-  rightAnswers: Script[];
+  rightAnswers: SqlScript[];
   /** Answers that must miss it. */
-  tricks: Script[];
+  tricks: SqlScript[];
 }
 
 /** The SQL of one file, as `content/guide/writing-lessons.md` describes it. */
 export interface SqlBlocks {
   /** The blocks that run in order on one database. */
-  setup: Script[];
+  setup: SqlScript[];
   shown: ShownBlock[];
   /** The lines of the blocks that the page leaves out. */
   hidden: number[];

@@ -2,7 +2,7 @@ import { CourseError } from '../../domain/course-error.ts';
 import { isMistake, type SqlError, type SqlGoal, type SqlJob, type SqlRun } from '../../grading/sql/job.ts';
 import { partsOf } from '../../grading/sql/run-check.ts';
 import { positionAt } from '../../grading/sql/statements.ts';
-import type { Goal, Script, ShownBlock } from './blocks.ts';
+import type { SqlGoalBlock, SqlScript, ShownBlock } from './blocks.ts';
 import { runSqlJob, timeLimitSeconds } from './postgres.ts';
 
 const setupHint =
@@ -12,7 +12,7 @@ const setupHint =
 const errorAt = (file: string, line: number, problem: string, hint: string): CourseError =>
   new CourseError(`\`${file}:${String(line)}\`: ${problem}`, hint);
 
-const rejection = (file: string, { line, text }: Script, error: SqlError, hint = setupHint): CourseError =>
+const rejection = (file: string, { line, text }: SqlScript, error: SqlError, hint = setupHint): CourseError =>
   errorAt(
     file,
     line + positionAt(text, error.offset).line,
@@ -33,7 +33,7 @@ async function run(file: string, line: number, job: SqlJob): Promise<SqlRun> {
 }
 
 /** Runs the blocks of a file in order, and returns an error for each that PostgreSQL rejects. */
-export async function findRejected(file: string, setup: readonly Script[]): Promise<CourseError[]> {
+export async function findRejected(file: string, setup: readonly SqlScript[]): Promise<CourseError[]> {
   const last = setup.at(-1);
   if (!last) return [];
   const { setupErrors } = await run(file, last.line, { setup: setup.map(({ text }) => text), text: '' });
@@ -73,7 +73,7 @@ export async function recordBlock(block: ShownBlock): Promise<{ job: SqlJob; out
 }
 
 /** Runs the checks with the solution, whose outcomes every answer must match. */
-async function recordGoal(block: ShownBlock, goal: Goal, job: SqlJob): Promise<SqlGoal> {
+async function recordGoal(block: ShownBlock, goal: SqlGoalBlock, job: SqlJob): Promise<SqlGoal> {
   const { pages, keeps, solution = block } = goal;
   const checks = goal.checks.map(({ text, situation }) => ({ text, situation }));
   const unrecorded = { checks, pages, keeps, solution: solution.text };
@@ -103,14 +103,14 @@ type AnswerKind = 'solution' | 'right answer' | 'trick';
 export async function proveAnswer(
   block: ShownBlock,
   job: SqlJob,
-  answer: Script,
+  answer: SqlScript,
   kind: AnswerKind,
 ): Promise<void> {
   const output = await run(block.file, answer.line, { ...job, text: answer.text, skipsOutput: true });
   requireVerdict(block.file, answer, kind, output);
 }
 
-function requireVerdict(file: string, { line }: Script, kind: AnswerKind, { verdict }: SqlRun): void {
+function requireVerdict(file: string, { line }: SqlScript, kind: AnswerKind, { verdict }: SqlRun): void {
   const { isMet = false, reason = '', mistake } = verdict ?? {};
   // An answer may contain a statement that it makes PostgreSQL reject, but one with a typo proves nothing.
   if (mistake) throw errorAt(file, line, `the ${kind} has a mistake: ${mistake.message}`, 'Correct it.');

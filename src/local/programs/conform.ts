@@ -6,7 +6,7 @@ import { gradeProgram, type ProgramSubmission } from './grade-program.ts';
 import { prepareProgram } from './prepare-program.ts';
 
 /** The result of one check. It passed if it has no failures. */
-export interface CheckResult {
+export interface ConformanceResult {
   title: string;
   failures: Failure[];
 }
@@ -21,7 +21,7 @@ for (const { title, run } of require('${standInPackage}').checks)
 };
 
 /** The checks that ran. A hang leaves the later ones without a result. */
-function resultsOf({ stages, death }: Report): CheckResult[] {
+function resultsOf({ stages, death }: Report): ConformanceResult[] {
   const results = stages
     .flatMap(({ tests }) => tests)
     .filter(({ outcome }) => outcome !== 'lost')
@@ -54,7 +54,7 @@ function compareProcesses(first: Report, second: Report): Failure[] {
 }
 
 /** Checks that a program follows the node protocol. It need not solve the kata. */
-export async function checkConformance(submission: ProgramSubmission): Promise<CheckResult[]> {
+export async function checkConformance(submission: ProgramSubmission): Promise<ConformanceResult[]> {
   const failure = await prepareProgram(submission.program, submission.kata.slug, { mustExit: true });
   const start = {
     title: 'builds, replies to `hello`, and exits when its input ends',

@@ -4,7 +4,7 @@ import { tempFolderForTest } from '../../testing/temp-folder.ts';
 import type { LocalProgram } from './prepare-program.ts';
 
 /** Replaces the line that holds the marker `// <name>` in the program, for each name. */
-export type Changes = Readonly<Record<string, string>>;
+export type ProgramChanges = Readonly<Record<string, string>>;
 
 /** A program for `counterKata`: each node adds up its clients' numbers, stores the sum and tells its peers. */
 const source = `import { readSync, writeFileSync, writeSync } from 'node:fs';
@@ -85,7 +85,7 @@ export const lineOf = (marker: string): number =>
   source.split('\n').findIndex((line) => line.includes(`// <${marker}>`)) + 1;
 
 /** Writes the program into a folder that is removed after the test. The folder's name needs quoting. */
-export async function writeProgram(changes: Changes = {}): Promise<LocalProgram> {
+export async function writeProgram(changes: ProgramChanges = {}): Promise<LocalProgram> {
   const dir = tempFolderForTest('lockstep é ');
   const text = source.replace(/^.*\/\/ <(.+)>$/gm, (line, marker: string) => changes[marker] ?? line);
   await writeFile(join(dir, 'node.mjs'), text);

@@ -10,7 +10,7 @@ import { gradeProgram } from './grade-program.ts';
 import type { ProgramSubmission } from './grade-program.ts';
 import { prepareProgram } from './prepare-program.ts';
 import { counterInterface, lineOf, writeProgram } from './program-fixture.ts';
-import type { Changes } from './program-fixture.ts';
+import type { ProgramChanges } from './program-fixture.ts';
 
 const kata = kataSchema.parse({
   slug: 'counter',
@@ -66,7 +66,7 @@ const tests = {
   })`,
 };
 
-const submissionOf = async (changes?: Changes): Promise<ProgramSubmission> => ({
+const submissionOf = async (changes?: ProgramChanges): Promise<ProgramSubmission> => ({
   kata,
   starter: {},
   program: await writeProgram(changes),
@@ -83,7 +83,7 @@ function run(submission: ProgramSubmission, titles: readonly (keyof typeof tests
 
 const testsOf = ({ stages }: Report) => stages.flatMap((stage) => stage.tests);
 
-async function failureOf(changes: Changes, title: keyof typeof tests = 'chaos'): Promise<Failure> {
+async function failureOf(changes: ProgramChanges, title: keyof typeof tests = 'chaos'): Promise<Failure> {
   const [result] = testsOf(await run({ ...(await submissionOf(changes)), isPrepared: true }, [title]));
   expect(result?.outcome).toBe('failed');
   return result?.failures[0] as Failure;
@@ -201,7 +201,7 @@ describe('a program that stops replying', () => {
 });
 
 describe('before the tests', () => {
-  const prepare = async (changes: Changes) => prepareProgram(await writeProgram(changes), 'counter');
+  const prepare = async (changes: ProgramChanges) => prepareProgram(await writeProgram(changes), 'counter');
 
   test.each([
     [{ main: 'serve(;' }, /^The program exited with code 1 before it replied[^]*SyntaxError/, lineOf('main')],
@@ -250,7 +250,7 @@ describe('before the tests', () => {
 });
 
 describe('conformance', () => {
-  const failedChecks = async (changes?: Changes): Promise<string[]> =>
+  const failedChecks = async (changes?: ProgramChanges): Promise<string[]> =>
     (await checkConformance(await submissionOf(changes))).flatMap(({ title, failures }) =>
       failures.length > 0 ? [title] : [],
     );

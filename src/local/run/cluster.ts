@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { copyPlain } from '../../kit/sim/plain.ts';
 import type { NodeJob } from './messages.ts';
-import { NodeProcess, requestTimeoutMs, type Launch } from './node-process.ts';
+import { LocalNodeProcess, requestTimeoutMs, type Launch } from './node-process.ts';
 import { RequestError } from './request-error.ts';
 
 export interface ClusterOptions {
@@ -22,7 +22,7 @@ export class LocalCluster {
   isolated: ReadonlySet<string> = new Set();
   readonly #options: ClusterOptions;
   readonly #secret = randomUUID();
-  readonly #processes = new Map<string, NodeProcess>();
+  readonly #processes = new Map<string, LocalNodeProcess>();
   /** Nodes may store request numbers, so a later run must not reuse them. */
   #lastRequest = Date.now();
   #isStopped = false;
@@ -31,7 +31,7 @@ export class LocalCluster {
     this.#options = options;
   }
 
-  get nodes(): NodeProcess[] {
+  get nodes(): LocalNodeProcess[] {
     return [...this.#processes.values()];
   }
 
@@ -63,7 +63,7 @@ export class LocalCluster {
   }
 
   /** The node with this ID or role. It waits for a node to take the role, because an election takes a moment. */
-  async find(name: string): Promise<NodeProcess> {
+  async find(name: string): Promise<LocalNodeProcess> {
     for (let waited = 0; waited < requestTimeoutMs; waited += pollMs) {
       const node = this.#processes.get(name) ?? this.#withRole(name);
       if (node) return node;
@@ -85,17 +85,17 @@ export class LocalCluster {
     return reply;
   }
 
-  #withRole(role: string): NodeProcess | undefined {
+  #withRole(role: string): LocalNodeProcess | undefined {
     const found = this.nodes.filter(({ state, status }) => state === 'running' && status?.role === role);
     if (found.length <= 1) return found[0];
     const ids = found.map(({ id }) => id).join(', ');
     throw new RequestError(409, `Several nodes have the role ${role}: name one of ${ids}.`);
   }
 
-  #spawn(id: string): NodeProcess {
+  #spawn(id: string): LocalNodeProcess {
     const { launch, data, job, log } = this.#options;
     const own = { ...job, id, file: join(data, `${id}.json`), secret: this.#secret };
-    const node = new NodeProcess(launch, own, (text) => log(id, text));
+    const node = new LocalNodeProcess(launch, own, (text) => log(id, text));
     node.onRelay = (to, message) => {
       const peer = this.#processes.get(to);
       if (peer?.port !== undefined && this.isolated.has(id) === this.isolated.has(to))

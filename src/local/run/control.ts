@@ -1,6 +1,6 @@
 /** The commands that control a cluster, whether they are typed or sent over HTTP. */
 import type { LocalCluster } from './cluster.ts';
-import { formatStatus, type NodeProcess } from './node-process.ts';
+import { formatStatus, type LocalNodeProcess } from './node-process.ts';
 import { RequestError } from './request-error.ts';
 
 interface Command {
@@ -10,15 +10,15 @@ interface Command {
   run(cluster: LocalCluster, text: string): Promise<string> | string;
 }
 
-const idsOf = (nodes: readonly NodeProcess[]): string[] => nodes.map(({ id }) => id);
-const list = (nodes: readonly NodeProcess[]): string => idsOf(nodes).join(', ');
+const idsOf = (nodes: readonly LocalNodeProcess[]): string[] => nodes.map(({ id }) => id);
+const list = (nodes: readonly LocalNodeProcess[]): string => idsOf(nodes).join(', ');
 
 /** The nodes that `text` names or, if it names none, those in the state `fallback`. */
 async function select(
   cluster: LocalCluster,
   text: string,
-  fallback?: NodeProcess['state'],
-): Promise<NodeProcess[]> {
+  fallback?: LocalNodeProcess['state'],
+): Promise<LocalNodeProcess[]> {
   const names = text.split(/[\s,]+/).filter(Boolean);
   if (names.includes('all')) return cluster.nodes;
   if (names.length > 0) return [...new Set(await Promise.all(names.map((name) => cluster.find(name))))];
@@ -28,7 +28,7 @@ async function select(
   return nodes;
 }
 
-function setPaused(nodes: readonly NodeProcess[], isPaused: boolean): string {
+function setPaused(nodes: readonly LocalNodeProcess[], isPaused: boolean): string {
   const [from, verb] = isPaused ? ['running', 'Paused'] : ['paused', 'Resumed'];
   const changed = nodes.filter(({ state }) => state === from);
   if (changed.length === 0) throw new RequestError(409, `Not ${from}: ${list(nodes)}.`);

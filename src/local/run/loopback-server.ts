@@ -5,7 +5,7 @@ import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 import { LocalError } from '../local-error.ts';
 import { RequestError } from './request-error.ts';
 
-export type Reply = Pick<HttpResponse, 'status' | 'headers' | 'body'>;
+export type HttpReply = Pick<HttpResponse, 'status' | 'headers' | 'body'>;
 
 export interface LoopbackServer {
   /** Without a trailing slash. */
@@ -15,7 +15,7 @@ export interface LoopbackServer {
 
 const maxBodyBytes = 1_000_000;
 
-export const textReply = (status: number, text: string, type = 'text/plain'): Reply => ({
+export const textReply = (status: number, text: string, type = 'text/plain'): HttpReply => ({
   status,
   headers: [
     ['Content-Type', `${type}; charset=utf-8`],
@@ -30,10 +30,10 @@ export const textReply = (status: number, text: string, type = 'text/plain'): Re
  */
 export async function listenOnLoopback(
   port: number,
-  handle: (request: HttpRequest) => Promise<Reply>,
+  handle: (request: HttpRequest) => Promise<HttpReply>,
   isProxied = false,
 ): Promise<LoopbackServer> {
-  const respond = async (incoming: IncomingMessage): Promise<Reply> => {
+  const respond = async (incoming: IncomingMessage): Promise<HttpReply> => {
     try {
       if (!isProxied) requireLocalClient(incoming);
       return await handle(await readRequest(incoming));

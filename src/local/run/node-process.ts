@@ -42,7 +42,7 @@ function launchNode({ folder, script, program }: Launch): { host: ProgramProcess
 }
 
 /** The runner's handle on one node, from the start of its process to its exit. */
-export class NodeProcess {
+export class LocalNodeProcess {
   state: 'starting' | 'running' | 'paused' | 'down' = 'starting';
   status: NodeStatus | undefined;
   port: number | undefined;

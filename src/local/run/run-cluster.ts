@@ -3,9 +3,9 @@ import { LocalError } from '../local-error.ts';
 import { LocalCluster, type ClusterOptions } from './cluster.ts';
 import { commandNames, createControl } from './control.ts';
 import { lockDataFolder, type DataFolder } from './data-folder.ts';
-import { listenOnLoopback, textReply, type LoopbackServer, type Reply } from './loopback-server.ts';
+import { listenOnLoopback, textReply, type LoopbackServer, type HttpReply } from './loopback-server.ts';
 import { RequestError } from './request-error.ts';
-import { Session } from './session.ts';
+import { RunSession } from './session.ts';
 
 interface ExampleRequest {
   to: string;
@@ -20,11 +20,11 @@ export interface ClusterRun extends Pick<ClusterOptions, 'launch' | 'job'> {
 
 /** Runs a cluster until the learner stops it. */
 export async function runCluster({ launch, job, examples, port, fresh }: ClusterRun): Promise<void> {
-  let handle: (request: HttpRequest) => Promise<Reply> = () =>
+  let handle: (request: HttpRequest) => Promise<HttpReply> = () =>
     Promise.reject(new RequestError(503, 'The cluster is starting.'));
   // The port comes first, so that --fresh deletes nothing if the run cannot start.
   const server = await listenOnLoopback(port, (request) => handle(request));
-  const session = new Session(job.nodes);
+  const session = new RunSession(job.nodes);
   let data: DataFolder | undefined;
   let cluster: LocalCluster | undefined;
   try {
@@ -45,7 +45,10 @@ export async function runCluster({ launch, job, examples, port, fresh }: Cluster
 }
 
 /** Reads commands from the terminal, and returns the handler that takes them over HTTP. */
-function takeCommands(cluster: LocalCluster, session: Session): (request: HttpRequest) => Promise<Reply> {
+function takeCommands(
+  cluster: LocalCluster,
+  session: RunSession,
+): (request: HttpRequest) => Promise<HttpReply> {
   const control = createControl(cluster);
   session.readCommands(async (line) => {
     const output = await control(line).catch((error: Error) => error);
@@ -67,7 +70,7 @@ function takeCommands(cluster: LocalCluster, session: Session): (request: HttpRe
   };
 }
 
-const jsonReply = (json: string): Reply => textReply(200, json, 'application/json');
+const jsonReply = (json: string): HttpReply => textReply(200, json, 'application/json');
 
 function introduction(
   { url }: LoopbackServer,

@@ -6,7 +6,7 @@ import { standInFiles } from '../../grading/programs/stand-in-files.ts';
 import { pythonServer } from '../../grading/python/request.ts';
 import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import { isSandboxedPython } from '../folder.ts';
-import { LocalError, UsageError } from '../local-error.ts';
+import { LocalError, OptionError } from '../local-error.ts';
 import { programOf } from '../programs/folder-program.ts';
 import type { ProgramSubmission } from '../programs/grade-program.ts';
 import { prepareProgram } from '../programs/prepare-program.ts';
@@ -22,8 +22,8 @@ const starterWarning = `Your code is still the starter, so it will run but not w
 export async function runCommand(open: OpenFolder, options: LocalOptions): Promise<boolean> {
   const { port = '4000', nodes = '3', fresh = false } = options;
   if (!/^\d+$/.test(port) || Number(port) > 65_535)
-    throw new UsageError(`--port must be a number from 0 to 65535, not \`${port}\`.`);
-  if (nodes !== '3' && nodes !== '5') throw new UsageError(`--nodes must be 3 or 5, not \`${nodes}\`.`);
+    throw new OptionError(`--port must be a number from 0 to 65535, not \`${port}\`.`);
+  if (nodes !== '3' && nodes !== '5') throw new OptionError(`--nodes must be 3 or 5, not \`${nodes}\`.`);
   const folder = await open();
   const { kata, manifest, run } = folder;
   if (!run)
@@ -33,7 +33,7 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
   if (run.cluster && isSandboxedPython(manifest))
     throw new LocalError('`run` can start this kata only in TypeScript.');
   if (!run.cluster && options.nodes !== undefined)
-    throw new UsageError('--nodes is for clusters, and this kata is a single server.');
+    throw new OptionError('--nodes is for clusters, and this kata is a single server.');
 
   const starter = run.starters[manifest.language];
   if (starter && isUnchanged(folder.files, starter)) console.log(style.yellow(starterWarning));

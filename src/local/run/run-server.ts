@@ -10,8 +10,8 @@ import {
 } from '../../grading/runtimes/stdio-protocol.ts';
 import { LocalError } from '../local-error.ts';
 import { collect, startProcess } from '../programs/program-process.ts';
-import { listenOnLoopback, textReply, type Reply } from './loopback-server.ts';
-import { Session } from './session.ts';
+import { listenOnLoopback, textReply, type HttpReply } from './loopback-server.ts';
+import { RunSession } from './session.ts';
 
 /** `serve` is the kata's bundled `run.ts`. */
 export interface ServerRun extends ServerOptions {
@@ -37,7 +37,7 @@ export async function runServer({ folder, engine, port, ...options }: ServerRun)
       onStart(notification.type === 'ended' ? notification.failure : undefined);
     });
 
-  const forward = async (request: HttpRequest): Promise<Reply> => {
+  const forward = async (request: HttpRequest): Promise<HttpReply> => {
     if (!isReady) return textReply(503, 'The server is starting.');
     const headers = without(request.headers, ['content-length', ...connectionHeaders]);
     const { response, failure, lines, durationMs } = await (server ??= start()).send({ ...request, headers });
@@ -54,7 +54,7 @@ export async function runServer({ folder, engine, port, ...options }: ServerRun)
   const isWebContainer = 'webcontainer' in process.versions;
   // A WebContainer's preview has its own host name, and only this browser can reach it.
   const proxy = await listenOnLoopback(port, forward, isWebContainer);
-  const session = new Session();
+  const session = new RunSession();
   try {
     const started = new Promise<Failure | undefined>((resolve) => (onStart = resolve));
     server = start();

@@ -7,7 +7,7 @@ const sourceStyles = [style.cyan, style.magenta, style.yellow, style.green, styl
 const maxLineLength = 2_000;
 
 /** The terminal of a run: a log, with a prompt below it if the run takes commands. */
-export class Session {
+export class RunSession {
   /** Resolves on Ctrl+C or Ctrl+D, on a signal to end, or when the output is closed. */
   readonly stopped: Promise<void>;
   readonly #sources: readonly string[];

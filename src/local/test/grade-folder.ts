@@ -9,7 +9,7 @@ import { pythonRuntime } from '../../grading/python/request.ts';
 import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
 import { gradedFiles, ownSuites } from '../../grading/verdict/submission.ts';
 import { isSandboxedPython, type LearnerFolder } from '../folder.ts';
-import { LocalError, UsageError } from '../local-error.ts';
+import { LocalError, OptionError } from '../local-error.ts';
 import { programOf } from '../programs/folder-program.ts';
 import { gradeProgram } from '../programs/grade-program.ts';
 import { createDebugRuntime, waitForDebugger } from './debug-runtime.ts';
@@ -93,9 +93,9 @@ export function folderPoints(
 function checkOptions({ manifest }: LearnerFolder, { samples, debugPort }: TestOptions): void {
   if (manifest.language !== 'python') return;
   if (manifest.program && samples)
-    throw new UsageError('This folder uses your own Python. Run its tests with `python3 -m pytest`.');
+    throw new OptionError('This folder uses your own Python. Run its tests with `python3 -m pytest`.');
   if (!manifest.program && debugPort !== undefined)
-    throw new UsageError(
+    throw new OptionError(
       'No debugger can attach to the runner’s Python. Copy the failure’s steps into a test of your own, and run `python3 -m pytest --pdb`.',
     );
 }

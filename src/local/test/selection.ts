@@ -3,7 +3,7 @@ import type { Report, TestRef } from '../../domain/report.ts';
 import { plural } from '../../domain/text.ts';
 import { testFiles } from '../../grading/verdict/submission.ts';
 import type { LearnerFolder } from '../folder.ts';
-import { UsageError } from '../local-error.ts';
+import { OptionError } from '../local-error.ts';
 
 /** A stage of the kata, or one of the learner's test files. Stages count from 1. */
 export interface NumberedStage extends Pick<Stage, 'id' | 'title' | 'goals' | 'features'> {
@@ -28,14 +28,14 @@ export function selectStage(stages: readonly NumberedStage[], name: string): Num
   const found = stages.find(({ id, number }) => id === name || String(number) === name);
   if (found) return found;
   const known = stages.map(({ id, number }) => `  ${String(number)}  ${id}`);
-  throw new UsageError([`There is no stage \`${name}\`. The stages are:`, ...known].join('\n'));
+  throw new OptionError([`There is no stage \`${name}\`. The stages are:`, ...known].join('\n'));
 }
 
 const maxListedTests = 20;
 
 /**
  * Finds a test in `listing`, a report that lists tests. `name` is a number, an ID, a title, or a part of only one
- * title. Throws a `UsageError` with the candidates otherwise.
+ * title. Throws a `OptionError` with the candidates otherwise.
  */
 export function selectTest(stages: readonly NumberedStage[], listing: Report, name: string): TestRef {
   const tests = stages.flatMap((stage) =>
@@ -58,5 +58,5 @@ export function selectTest(stages: readonly NumberedStage[], listing: Report, na
     .map(({ number, title }) => `  ${number.padEnd(5)} ${title}`);
   if (candidates.length > lines.length) lines.push(`  and ${String(candidates.length - lines.length)} more`);
   const problem = first ? `${plural(matches.length, 'test')} match` : 'No test matches';
-  throw new UsageError([`${problem} \`${name}\`. Choose one by its number:`, ...lines].join('\n'));
+  throw new OptionError([`${problem} \`${name}\`. Choose one by its number:`, ...lines].join('\n'));
 }

@@ -8,7 +8,7 @@ import { stageSummary } from '../../grading/verdict/format.ts';
 import { printError } from '../command-line.ts';
 import type { LocalOptions, OpenFolder } from '../command-input.ts';
 import type { LearnerFolder } from '../folder.ts';
-import { UsageError } from '../local-error.ts';
+import { OptionError } from '../local-error.ts';
 import { jsonLine, plainLine, style } from '../terminal.ts';
 import { formatConsoleLine } from './format-failure.ts';
 import { formatStage, formatVerdict, formatWaitingStage } from './format-report.ts';
@@ -40,12 +40,12 @@ export async function testCommand(open: OpenFolder, flags: LocalOptions): Promis
   };
   return watchFolder(open, run, (error) => {
     printError(error, flags);
-    if (error instanceof UsageError) process.exit(2);
+    if (error instanceof OptionError) process.exit(2);
   });
 }
 
 function parseOptions({ stage, test, seed, samples, debug }: LocalOptions): TestOptions {
-  if (seed !== undefined && test === undefined) throw new UsageError('`--seed` needs `--test`.');
+  if (seed !== undefined && test === undefined) throw new OptionError('`--seed` needs `--test`.');
   const port = debug === true ? String(defaultDebugPort) : debug || undefined;
   return {
     stage,
@@ -58,7 +58,7 @@ function parseOptions({ stage, test, seed, samples, debug }: LocalOptions): Test
 
 function parseInteger(flag: string, text: string, max: number): number {
   if (/^\d+$/.test(text) && Number(text) <= max) return Number(text);
-  throw new UsageError(`\`${flag}\` takes an integer from 0 to ${String(max)}, not \`${text}\`.`);
+  throw new OptionError(`\`${flag}\` takes an integer from 0 to ${String(max)}, not \`${text}\`.`);
 }
 
 async function runOnce(

@@ -4,7 +4,7 @@
  * for longer than a time limit.
  */
 import type { StoreNames } from 'idb';
-import type { Database, LockstepSchema, Transaction } from './schema.ts';
+import type { StorageDatabase, LockstepSchema, StorageTransaction } from './schema.ts';
 
 /** The time limit for a few records. */
 export const timeLimitMs = 5_000;
@@ -52,11 +52,11 @@ export async function repeatOnReturn<T>(read: () => Promise<T>): Promise<T> {
  * failed does not take effect later.
  */
 export async function inTransaction<Mode extends 'readonly' | 'readwrite', T>(
-  database: Database,
+  database: StorageDatabase,
   stores: readonly StoreNames<LockstepSchema>[],
   mode: Mode,
   signal: AbortSignal,
-  use: (transaction: Transaction<Mode>) => Promise<T>,
+  use: (transaction: StorageTransaction<Mode>) => Promise<T>,
 ): Promise<T> {
   signal.throwIfAborted();
   const transaction = database.transaction([...stores], mode);

@@ -1,19 +1,25 @@
 import { openDB } from 'idb';
 import { databaseName } from '../storage-names.ts';
 import { migrateDatabase } from '../legacy/legacy-database.ts';
-import { migrations, type Connection, type Database, type LockstepSchema, type Migration } from './schema.ts';
+import {
+  migrations,
+  type StorageConnection,
+  type StorageDatabase,
+  type LockstepSchema,
+  type Migration,
+} from './schema.ts';
 
 /** `onLost` is called when the browser closes the connection, as it does when the site's data is cleared. */
 export function createConnection(
   steps: readonly Migration[] = migrations,
   onLost: () => void = () => undefined,
-): Connection {
-  let current: Promise<Database> | undefined;
+): StorageConnection {
+  let current: Promise<StorageDatabase> | undefined;
   const close = (): void => {
     current?.then((database) => database.close()).catch(() => undefined);
     current = undefined;
   };
-  const open = async (): Promise<Database> => {
+  const open = async (): Promise<StorageDatabase> => {
     const database = await openDB<LockstepSchema>(databaseName, steps.length, {
       upgrade(upgraded, from, _to, transaction) {
         for (const step of steps.slice(from)) step(upgraded, transaction);
@@ -36,7 +42,7 @@ export function createConnection(
   };
   return {
     open() {
-      const opening: Promise<Database> = (current ??= open().catch((error: unknown) => {
+      const opening: Promise<StorageDatabase> = (current ??= open().catch((error: unknown) => {
         if (current === opening) current = undefined;
         throw error;
       }));

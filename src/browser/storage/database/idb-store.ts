@@ -1,17 +1,17 @@
 import { workStores } from '../storage-names.ts';
 import { withPassedStages, emptyResults, sameFiles, type WorkRecords } from '../records.ts';
 import { attempt, inTransaction, longTimeLimitMs, repeatOnReturn, timeLimitMs } from './attempts.ts';
-import type { Connection, Transaction } from './schema.ts';
+import type { StorageConnection, StorageTransaction } from './schema.ts';
 import { maxSnapshots, type WorkspaceStore } from './store.ts';
 
 type Stores = readonly (typeof workStores)[number][];
 
 /** The learner's work in IndexedDB. */
-export function idbStore(connection: Connection): WorkspaceStore {
+export function idbStore(connection: StorageConnection): WorkspaceStore {
   const run = <Mode extends 'readonly' | 'readwrite', T>(
     stores: Stores,
     mode: Mode,
-    use: (transaction: Transaction<Mode>) => Promise<T>,
+    use: (transaction: StorageTransaction<Mode>) => Promise<T>,
   ): Promise<T> =>
     attempt(
       async (signal) => {
@@ -21,8 +21,10 @@ export function idbStore(connection: Connection): WorkspaceStore {
       },
       stores === workStores ? longTimeLimitMs : timeLimitMs,
     );
-  const read = <T>(stores: Stores, use: (transaction: Transaction<'readonly'>) => Promise<T>): Promise<T> =>
-    repeatOnReturn(() => run(stores, 'readonly', use));
+  const read = <T>(
+    stores: Stores,
+    use: (transaction: StorageTransaction<'readonly'>) => Promise<T>,
+  ): Promise<T> => repeatOnReturn(() => run(stores, 'readonly', use));
 
   return {
     readWorkspace: (slug) =>
@@ -79,7 +81,7 @@ export function idbStore(connection: Connection): WorkspaceStore {
 }
 
 export async function readRecords<Mode extends IDBTransactionMode>(
-  transaction: Transaction<Mode>,
+  transaction: StorageTransaction<Mode>,
 ): Promise<WorkRecords> {
   const [workspaces, results, snapshots] = await Promise.all([
     transaction.objectStore('workspaces').getAll(),
@@ -90,7 +92,7 @@ export async function readRecords<Mode extends IDBTransactionMode>(
 }
 
 /** Issues the requests that replace all of the learner's work. */
-export function replaceRecords(transaction: Transaction<'readwrite'>, work: WorkRecords): void {
+export function replaceRecords(transaction: StorageTransaction<'readwrite'>, work: WorkRecords): void {
   for (const name of workStores) {
     const store = transaction.objectStore(name);
     issue(store.clear());

@@ -1,6 +1,6 @@
 import type { TabJournal } from '../journal.ts';
 import { mergeResults } from '../merge-results.ts';
-import { emptyResults, type ResultsRecord, type Snapshot, type WorkRecords } from '../records.ts';
+import { emptyResults, type ResultsRecord, type WorkspaceSnapshot, type WorkRecords } from '../records.ts';
 import type { Retry } from '../retry.ts';
 import { storageProblemOf, type StorageProblem } from '../storage-problem.ts';
 import type { WorkspaceStore } from './store.ts';
@@ -25,13 +25,13 @@ export interface RetryingStore extends WorkspaceStore {
 /** Snapshots are oldest first. */
 interface PendingWrites {
   results: readonly ResultsRecord[];
-  snapshots: readonly Snapshot[];
+  snapshots: readonly WorkspaceSnapshot[];
 }
 
 const noWrites: PendingWrites = { results: [], snapshots: [] };
 const isEmpty = ({ results, snapshots }: PendingWrites): boolean => results.length + snapshots.length === 0;
 
-const isSame = (one: Snapshot, other: Snapshot): boolean =>
+const isSame = (one: WorkspaceSnapshot, other: WorkspaceSnapshot): boolean =>
   one.at === other.at && one.reason === other.reason && one.slug === other.slug;
 
 export function retryingStore(

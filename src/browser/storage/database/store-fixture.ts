@@ -3,7 +3,7 @@ import {
   emptyResults,
   sameFiles,
   type ResultsRecord,
-  type Snapshot,
+  type WorkspaceSnapshot,
   type WorkspaceRecord,
 } from '../records.ts';
 import { maxSnapshots, type WorkspaceStore } from './store.ts';
@@ -12,7 +12,7 @@ import { maxSnapshots, type WorkspaceStore } from './store.ts';
 export function memoryStore(): WorkspaceStore {
   const workspaces = new Map<string, WorkspaceRecord>();
   const results = new Map<string, ResultsRecord>();
-  let snapshots: Snapshot[] = [];
+  let snapshots: WorkspaceSnapshot[] = [];
   let lastId = 0;
   const resultsOf = (slug: string) => results.get(slug) ?? emptyResults(slug);
   const snapshotsOf = (slug: string) => snapshots.filter((snapshot) => snapshot.slug === slug);

@@ -1,4 +1,4 @@
-import type { WorkRecords, ResultsRecord, Snapshot, WorkspaceRecord } from '../records.ts';
+import type { WorkRecords, ResultsRecord, WorkspaceSnapshot, WorkspaceRecord } from '../records.ts';
 
 /** A save is rejected if another tab has saved since the expected revision. */
 type SaveResult = { saved: true } | { saved: false; theirs: WorkspaceRecord };
@@ -21,9 +21,9 @@ export interface WorkspaceStore {
   /** Atomically applies `change` to the stored record and returns the result. */
   updateResults(slug: string, change: (stored: ResultsRecord) => ResultsRecord): Promise<ResultsRecord>;
   /** Newest first. */
-  listSnapshots(slug: string): Promise<Snapshot[]>;
+  listSnapshots(slug: string): Promise<WorkspaceSnapshot[]>;
   /** If the newest snapshot has the same files, only its passed stages are updated. Keeps at most `maxSnapshots`. */
-  addSnapshot(snapshot: Snapshot): Promise<void>;
+  addSnapshot(snapshot: WorkspaceSnapshot): Promise<void>;
   readAll(): Promise<WorkRecords>;
   /** Atomically replaces all records with the result of `change`. */
   updateAll(change: (stored: WorkRecords) => WorkRecords): Promise<WorkRecords>;

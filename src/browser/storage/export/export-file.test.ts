@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest';
 import { parseExport, readExportFile, serializeExport, createHandInFile } from './export-file.ts';
 import { mergeRecords } from '../merge.ts';
-import { designsSlug, emptyResults, type ExportData, type WorkRecords, type Verdict } from '../records.ts';
+import {
+  designsSlug,
+  emptyResults,
+  type ExportData,
+  type WorkRecords,
+  type KataVerdict,
+} from '../records.ts';
 
-const verdict = (at: number): Verdict => ({
+const verdict = (at: number): KataVerdict => ({
   report: { run: `run ${at}`, runtime: 'worker', state: 'failed', stages: [], durationMs: 12 },
   at,
   text: 'f00',

@@ -9,7 +9,7 @@ import { attempt, inTransaction, longTimeLimitMs } from '../database/attempts.ts
 import { issue, readRecords, replaceRecords } from '../database/idb-store.ts';
 import { mergeRecords } from '../merge.ts';
 import type { WorkRecords } from '../records.ts';
-import type { Database, LockstepSchema, Transaction } from '../database/schema.ts';
+import type { StorageDatabase, LockstepSchema, StorageTransaction } from '../database/schema.ts';
 
 const openLegacyDatabase = (): Promise<IDBDatabase | undefined> =>
   new Promise((resolve, reject) => {
@@ -28,13 +28,13 @@ const openLegacyDatabase = (): Promise<IDBDatabase | undefined> =>
 /** Runs `use` in a transaction on the format 1 database, if there is one. */
 const inLegacyDatabase = <Mode extends 'readonly' | 'readwrite', T>(
   mode: Mode,
-  use: (transaction: Transaction<Mode>) => Promise<T>,
+  use: (transaction: StorageTransaction<Mode>) => Promise<T>,
 ): Promise<T | undefined> =>
   attempt(async (signal) => {
     const opened = await openLegacyDatabase();
     try {
       if (!opened || !workStores.every((name) => opened.objectStoreNames.contains(name))) return undefined;
-      return await inTransaction(wrap(opened) as unknown as Database, workStores, mode, signal, use);
+      return await inTransaction(wrap(opened) as unknown as StorageDatabase, workStores, mode, signal, use);
     } finally {
       opened?.close();
     }
@@ -47,7 +47,7 @@ const idOf = (record: object): string =>
 const recordsOf = (all: WorkRecords): object[] => workStores.flatMap((name): object[] => all[name]);
 
 /** Merges each format 1 record that is new or has changed into `database`, in one transaction. */
-export async function migrateDatabase(database: Database): Promise<void> {
+export async function migrateDatabase(database: StorageDatabase): Promise<void> {
   const legacy = await inLegacyDatabase('readonly', readRecords);
   if (!legacy) return;
   const stores: StoreNames<LockstepSchema>[] = [...workStores, migratedStore];
@@ -60,7 +60,10 @@ export async function migrateDatabase(database: Database): Promise<void> {
   );
 }
 
-async function copyNewRecords(legacy: WorkRecords, transaction: Transaction<'readwrite'>): Promise<void> {
+async function copyNewRecords(
+  legacy: WorkRecords,
+  transaction: StorageTransaction<'readwrite'>,
+): Promise<void> {
   const ids = new Map(recordsOf(legacy).map((record) => [record, idOf(record)]));
   const copied = new Set(await transaction.objectStore(migratedStore).get(legacyName));
   const isNew = (record: object): boolean => !copied.has(ids.get(record) ?? '');

@@ -6,12 +6,12 @@ import { positionIn, savePosition } from './positions.ts';
 import { mergeProgress, readProgress } from './progress-items.ts';
 import { answerDatesIn, saveAnswer } from './quiz-answers.ts';
 import { markRead, markUnread, readDateOf } from './read-marks.ts';
-import { reviewOf, saveReview, type Review } from './reviews.ts';
+import { reviewOf, saveReview, type CardReview } from './reviews.ts';
 
 const ids = ['caching/first', 'caching/second', 'memory/third'] as const;
 const [first, second, current] = ids;
 const day = (number: number): Date => new Date(Date.UTC(2026, 0, number));
-const review = (at: Date): Review => ({
+const review = (at: Date): CardReview => ({
   first: 0,
   last: at.getTime(),
   due: 0,

@@ -5,7 +5,7 @@ import {
   tryStorage,
   type ItemStorage,
 } from '../course-storage.ts';
-import { memoryJournal, openJournal, type Journal } from '../journal.ts';
+import { memoryJournal, openJournal, type StorageJournal } from '../journal.ts';
 import { retryLater, type Retry } from '../retry.ts';
 import { storageProblemOf } from '../storage-problem.ts';
 import { reportProblem } from '../unsaved-work.ts';
@@ -20,7 +20,11 @@ interface ProgressStorage extends ItemStorage {
   flush(): void;
 }
 
-export function createProgressStorage(storage: ItemStorage, journal: Journal, retry: Retry): ProgressStorage {
+export function createProgressStorage(
+  storage: ItemStorage,
+  journal: StorageJournal,
+  retry: Retry,
+): ProgressStorage {
   const retryFlush = (): void => tryStorage(flush);
   const flush = (): void => {
     try {

@@ -5,7 +5,7 @@ import type { ItemStorage } from '../course-storage.ts';
  * A rated card's FSRS state. Times are Unix times in ms; `stability` and `interval` are in days; `phase` and `step`
  * give the position in the learning steps. Every field is a number, which makes validation simple.
  */
-export interface Review {
+export interface CardReview {
   first: number;
   last: number;
   due: number;
@@ -32,18 +32,18 @@ const fields = {
   step: 0,
   reps: 0,
   lapses: 0,
-} satisfies Review;
+} satisfies CardReview;
 
 /** Undefined if the card was never rated or its record is corrupt. */
-export function reviewOf(storage: ItemStorage, card: string): Review | undefined {
+export function reviewOf(storage: ItemStorage, card: string): CardReview | undefined {
   return parseReview(storage.getItem(prefix + card) ?? '');
 }
 
 /** Undefined if the record is corrupt. */
-export function parseReview(text: string): Review | undefined {
+export function parseReview(text: string): CardReview | undefined {
   try {
-    const review = JSON.parse(text) as Review;
-    const isValid = Object.keys(fields).every((field) => Number.isFinite(review[field as keyof Review]));
+    const review = JSON.parse(text) as CardReview;
+    const isValid = Object.keys(fields).every((field) => Number.isFinite(review[field as keyof CardReview]));
     return isValid ? review : undefined;
   } catch {
     return undefined;
@@ -51,7 +51,7 @@ export function parseReview(text: string): Review | undefined {
 }
 
 /** Undefined removes the review. Throws if storage is full or blocked. */
-export function saveReview(storage: ItemStorage, card: string, review: Review | undefined): void {
+export function saveReview(storage: ItemStorage, card: string, review: CardReview | undefined): void {
   if (review) storage.setItem(prefix + card, JSON.stringify(review));
   else storage.removeItem(prefix + card);
 }

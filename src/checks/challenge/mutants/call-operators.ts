@@ -11,7 +11,7 @@ import {
   unwrap,
   type HandlerSource,
 } from './handler-source.ts';
-import { insert, replace, type Edit, type Mutation } from './mutation.ts';
+import { insert, replace, type SourceEdit, type Mutation } from './mutation.ts';
 
 export function dropAwaits(source: HandlerSource): Mutation[] {
   return nodesIn(source.file)
@@ -104,7 +104,7 @@ function reachDatabase(
   transaction: ts.CallExpression,
   database: ts.Expression,
   work: ts.Node,
-): { name: string; edits: Edit[] } {
+): { name: string; edits: SourceEdit[] } {
   const name = oneLine(database);
   const used = nodesIn(database)
     .filter(ts.isIdentifier)

@@ -1,7 +1,7 @@
 /** Mistakes that tidy data hides: 0 taken for a missing value, or a key that is not unique. */
 import ts from 'typescript';
 import { nameOf, nodesIn, storeCalls, type HandlerSource } from './handler-source.ts';
-import { insert, replace, type Edit, type Mutation } from './mutation.ts';
+import { insert, replace, type SourceEdit, type Mutation } from './mutation.ts';
 import { remove } from './option-operators.ts';
 
 /** Changes `number ?? fallback`, and the comparison of a number with `undefined` or `null`. */
@@ -61,7 +61,7 @@ export function weakenKeys(source: HandlerSource): Mutation[] {
     const [node] = keys;
     const [first, second] = node?.templateSpans ?? [];
     if (!node || !first || !second || !keys.every((key) => joinsInputs(key, source))) return [];
-    const editAll = (edit: (span: ts.TemplateSpan) => Edit): Edit[] =>
+    const editAll = (edit: (span: ts.TemplateSpan) => SourceEdit): SourceEdit[] =>
       keys.flatMap(({ templateSpans }) => templateSpans.slice(0, 1)).map(edit);
     const firstName = nameOf(first.expression, source);
     return [

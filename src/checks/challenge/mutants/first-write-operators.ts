@@ -9,13 +9,13 @@ import {
   storeCalls,
   tableCalls,
   type HandlerSource,
-  type StoreCall,
+  type StoreCallSite,
 } from './handler-source.ts';
 import { replace, type Mutation } from './mutation.ts';
 import { remove } from './option-operators.ts';
 
 /** The inserts that two requests may make with one key, which leaves out those of a function that draws a random ID. */
-function contestedInserts(source: HandlerSource): StoreCall[] {
+function contestedInserts(source: HandlerSource): StoreCallSite[] {
   return storeCalls(source, 'insert').filter(({ call }) => {
     const code = ts.findAncestor(call, ts.isFunctionLike)?.getText() ?? '';
     return !/\brandom\w*\(/.test(code);

@@ -114,14 +114,14 @@ const printer = ts.createPrinter({ removeComments: true });
 export const oneLine = (node: ts.Node): string =>
   printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()).replace(/\s*\n\s*/g, ' ');
 
-export interface StoreCall {
+export interface StoreCallSite {
   call: ts.CallExpression;
   /** The code before the method, such as `db.seats`. */
   store: string;
 }
 
 /** The calls of these methods of any store. */
-export function storeCalls({ calls }: HandlerSource, ...methods: string[]): StoreCall[] {
+export function storeCalls({ calls }: HandlerSource, ...methods: string[]): StoreCallSite[] {
   return [...calls].flatMap(([call, kind]) => {
     const callee = call.expression;
     if (kind !== 'store' || !ts.isPropertyAccessExpression(callee)) return [];
@@ -134,7 +134,7 @@ export function tableCalls(
   other: ts.CallExpression,
   source: HandlerSource,
   ...methods: string[]
-): StoreCall[] {
+): StoreCallSite[] {
   const tableOf = (call: ts.CallExpression): string | undefined => nameOf(call, source).split('.').at(-2);
   return storeCalls(source, ...methods).filter(({ call }) => tableOf(call) === tableOf(other));
 }

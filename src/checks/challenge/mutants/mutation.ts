@@ -1,7 +1,7 @@
 import type ts from 'typescript';
 
 /** Replaces the text from `start` to `end`. */
-export interface Edit {
+export interface SourceEdit {
   start: number;
   end: number;
   text: string;
@@ -12,21 +12,25 @@ export interface Mutation {
   /** What changes, such as `swallow db.pending.delete`. */
   what: string;
   node: ts.Node;
-  edits: Edit[];
+  edits: SourceEdit[];
   /** The `limit` that it gives a query. */
   limit?: number;
 }
 
-export const replace = (node: ts.Node, text: string): Edit => ({
+export const replace = (node: ts.Node, text: string): SourceEdit => ({
   start: node.getStart(),
   end: node.end,
   text,
 });
 
-export const insert = (position: number, text: string): Edit => ({ start: position, end: position, text });
+export const insert = (position: number, text: string): SourceEdit => ({
+  start: position,
+  end: position,
+  text,
+});
 
 /** Keeps the line breaks of what is replaced, so that a story's line numbers are those of the original. */
-export function applyEdits(source: string, edits: readonly Edit[]): string {
+export function applyEdits(source: string, edits: readonly SourceEdit[]): string {
   let result = source;
   for (const { start, end, text } of edits.toSorted((a, b) => b.start - a.start)) {
     const lostLines = result.slice(start, end).split('\n').length - text.split('\n').length;

@@ -1,7 +1,7 @@
 /** Mistakes in the options of a call: a missing condition, or a limit that is too low. */
 import ts from 'typescript';
 import { methodOf, nameOf, unwrap, type HandlerSource } from './handler-source.ts';
-import { insert, replace, type Edit, type Mutation } from './mutation.ts';
+import { insert, replace, type SourceEdit, type Mutation } from './mutation.ts';
 
 type Property = ts.PropertyAssignment | ts.ShorthandPropertyAssignment;
 
@@ -30,7 +30,7 @@ export function dropConditions(source: HandlerSource): Mutation[] {
 }
 
 /** Removes a property with its comma, or the whole argument if nothing else is in it. */
-export function remove(property: Property): Edit {
+export function remove(property: Property): SourceEdit {
   const { parent: literal } = property;
   const siblings = literal.properties;
   if (siblings.length === 1 && ts.isCallExpression(literal.parent)) {

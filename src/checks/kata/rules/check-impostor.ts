@@ -2,7 +2,7 @@ import { kindOf } from '../../../domain/kata/core-tests.ts';
 import type { Failure, Report, StageReport, TestReport } from '../../../domain/report.ts';
 import { closestMatches } from '../../../loaders/closest-matches.ts';
 import type { LoadedImpostor } from '../../../loaders/katas/impostors.ts';
-import type { Trial } from '../trials.ts';
+import type { KataTrial } from '../trials.ts';
 import { failuresIn, firstLine, describeTest, testsIn, titleOf } from './check-reports.ts';
 
 type Claim = Pick<LoadedImpostor, 'stage' | 'test'> & Partial<Pick<LoadedImpostor, 'kind'>>;
@@ -15,7 +15,7 @@ export const catchesImpostor = ({ outcome }: TestReport): boolean =>
  * An impostor must pass every stage before the one that it names, and fail exactly there in the test that it
  * names. One that an edge test catches must pass that stage's core tests.
  */
-export function checkImpostor(claim: Claim, solution: Report, trials: readonly Trial[]): string[] {
+export function checkImpostor(claim: Claim, solution: Report, trials: readonly KataTrial[]): string[] {
   const unknown = checkTestExists(claim, testsIn(solution));
   if (unknown !== undefined) return [unknown];
   const named = testsIn(solution).find((test) => test.stage === claim.stage && titleOf(test) === claim.test);
@@ -28,7 +28,7 @@ export function checkImpostor(claim: Claim, solution: Report, trials: readonly T
   return [...new Set(untilCaught.flatMap((trial) => checkTrial(claim, trial)))];
 }
 
-function checkTrial(claim: Claim, { run, report }: Trial): string[] {
+function checkTrial(claim: Claim, { run, report }: KataTrial): string[] {
   return [
     ...checkEarlierStages(claim, report),
     ...checkPassesCore(claim, report),
@@ -56,7 +56,7 @@ function checkEarlierStages({ stage }: Claim, report: Report): string[] {
 }
 
 /** An impostor that an edge test catches must also pass the core tests of the later stages. */
-export function checkLaterStages({ run, report }: Trial): string[] {
+export function checkLaterStages({ run, report }: KataTrial): string[] {
   if (!run.coreOnly) return [];
   const failed = report.stages.filter(({ state }) => state !== 'passed');
   return failed.map(

@@ -1,6 +1,6 @@
 import { coreState } from '../../../domain/kata/core-tests.ts';
 import type { Failure, Report, TestReport, TestRef } from '../../../domain/report.ts';
-import type { Trial } from '../trials.ts';
+import type { KataTrial } from '../trials.ts';
 
 /** A test's title as authors write it: `describe › test title`. */
 export const titleOf = ({ path }: { path: readonly string[] }): string => path.join(' › ');
@@ -12,7 +12,7 @@ const abnormalKinds: ReadonlySet<Failure['kind']> = new Set(['crash', 'timeout',
  * The starter must fail each stage's core tests when it runs alone, by assertions or an ordinary error that a learner can
  * act on.
  */
-export function checkStarter(stages: readonly string[], trials: readonly Trial[]): string[] {
+export function checkStarter(stages: readonly string[], trials: readonly KataTrial[]): string[] {
   return stages.flatMap((id) => {
     const alone = trials.find(({ run }) => run.stages.length === 1 && run.stages[0] === id);
     if (!alone) return [`stage \`${id}\` was not run with the starter`];
@@ -29,7 +29,7 @@ export function checkStarter(stages: readonly string[], trials: readonly Trial[]
 }
 
 /** The solution must pass every stage, in any test order. */
-export function checkSolution(trials: readonly Trial[]): string[] {
+export function checkSolution(trials: readonly KataTrial[]): string[] {
   if (trials.length === 0) return ['the solution was not run'];
   const problems = trials
     .filter(({ report }) => report.state !== 'passed')
@@ -38,7 +38,7 @@ export function checkSolution(trials: readonly Trial[]): string[] {
 }
 
 /** The samples must pass on the solution, and at least one must fail cleanly on the starter. */
-export function checkSamples(onSolution: readonly Trial[], onStarter: readonly Trial[]): string[] {
+export function checkSamples(onSolution: readonly KataTrial[], onStarter: readonly KataTrial[]): string[] {
   const passes = onStarter.some(({ report }) => report.state === 'passed');
   const abnormal = onStarter
     .flatMap(({ report }) => failuresIn(report))

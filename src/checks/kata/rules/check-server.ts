@@ -2,7 +2,7 @@ import { classicScript } from '../../../loaders/bundles/classic-script.ts';
 import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import { playScene } from '../../../grading/core/scene.ts';
-import type { RequestResult } from '../server-scene.ts';
+import type { SceneRequestResult } from '../server-scene.ts';
 
 /**
  * Checks a kata's server, as bundled by `bundleServer`. With the solution, it must respond to every request
@@ -13,7 +13,7 @@ export async function checkServer(
   bundled: string,
   runtime: Runtime,
 ): Promise<string[]> {
-  const played = await playScene<RequestResult[]>(await sceneOf(bundled), solution, requests, runtime);
+  const played = await playScene<SceneRequestResult[]>(await sceneOf(bundled), solution, requests, runtime);
   if ('failure' in played) return [`\`serve.ts\`, with the solution: ${played.failure.message}`];
   return played.trace.flatMap(({ title, status = 0, problem }) => {
     if (problem !== undefined) return [`\`requests.http\`: \`${title}\` ${problem}.`];

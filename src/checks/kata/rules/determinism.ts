@@ -3,13 +3,13 @@ import { reportsGrowth } from '../../../kit/growth.ts';
 import { catchesImpostor } from './check-impostor.ts';
 import { describeTest, testsIn } from './check-reports.ts';
 import type { PlannedRun } from '../plan.ts';
-import type { Trial } from '../trials.ts';
+import type { KataTrial } from '../trials.ts';
 
 /**
  * A submission must get the same verdict and the same failure messages in every run and test order. `trials`
  * are those of one subject. Returns one problem per test that differs.
  */
-export function checkDeterminism(trials: readonly Trial[]): string[] {
+export function checkDeterminism(trials: readonly KataTrial[]): string[] {
   const first = new Map<string, { test: TestReport; run: PlannedRun }>();
   const problems = new Map<string, string>();
   for (const { run, report } of trials) {
@@ -65,7 +65,7 @@ const orderOf = ({ stages, shuffleSeed }: PlannedRun): string => {
 
 /** Finds tests that only some runs have, because their title or their existence depends on randomness. */
 function findMissingTests(
-  trials: readonly Trial[],
+  trials: readonly KataTrial[],
   known: ReadonlyMap<string, { test: TestReport }>,
 ): string[] {
   return [...known.values()].flatMap(({ test }) => {

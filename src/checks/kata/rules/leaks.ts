@@ -1,5 +1,5 @@
 import type { Failure } from '../../../domain/report.ts';
-import type { Trial } from '../trials.ts';
+import type { KataTrial } from '../trials.ts';
 import { failuresIn, testsIn, titleOf } from './check-reports.ts';
 import ts from 'typescript';
 
@@ -81,7 +81,7 @@ export function findLeaks(
  * Everything that a learner could read in these runs: titles, every part of every failure, and console
  * output.
  */
-export function visibleOutput(trials: readonly Trial[]): VisibleText[] {
+export function visibleOutput(trials: readonly KataTrial[]): VisibleText[] {
   const all = trials.flatMap(({ run: { subject }, report }) => [
     ...testsIn(report).map((test) => ({ where: `a title in stage \`${test.stage}\``, text: titleOf(test) })),
     ...failuresIn(report).flatMap(({ place, failure }) =>

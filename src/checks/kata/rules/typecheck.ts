@@ -29,7 +29,7 @@ const options: ts.CompilerOptions = {
 };
 
 /** A file as the compiler sees it, in a workspace that may exist only in memory. */
-export interface VirtualFile {
+export interface CompilerFile {
   text: string;
   /** The start of a problem's message: the file's path within the kata, after an opening backtick. */
   label: string;
@@ -48,7 +48,7 @@ export const checkTypes = (kata: LoadedKata, hidden: Files): string[] =>
   checkSources(layOutWorkspaces(kata, hidden));
 
 /** `lib` names the files of TypeScript's libraries, and so the globals. */
-export function checkSources(sources: ReadonlyMap<string, VirtualFile>, lib = options.lib): string[] {
+export function checkSources(sources: ReadonlyMap<string, CompilerFile>, lib = options.lib): string[] {
   const paths = [...sources].filter(([, { isCopy }]) => !isCopy).map(([path]) => path);
   const program = ts.createProgram(paths, { ...options, lib }, createHost(sources));
   const problems = paths.flatMap((path) => {
@@ -65,8 +65,8 @@ export function checkSources(sources: ReadonlyMap<string, VirtualFile>, lib = op
 function layOutWorkspaces(
   { dir, starter, samples, solution, coreSolution = {}, impostors }: LoadedKata,
   hidden: Files,
-): Map<string, VirtualFile> {
-  const sources = new Map<string, VirtualFile>();
+): Map<string, CompilerFile> {
+  const sources = new Map<string, CompilerFile>();
   const put = (workspace: string, files: Files, label: (path: string) => string): void => {
     const isCopy = (path: string): boolean =>
       workspace.startsWith('impostors/') &&
@@ -100,7 +100,7 @@ const foldersOf = (path: string): string[] =>
 /** Parsed files by path, so that the standard library and Vitest's types are parsed once for all katas. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
-function createHost(sources: ReadonlyMap<string, VirtualFile>): ts.CompilerHost {
+function createHost(sources: ReadonlyMap<string, CompilerFile>): ts.CompilerHost {
   const host = ts.createCompilerHost(options);
   const { fileExists, directoryExists, readFile, getSourceFile } = host;
   const folders = new Set([...sources.keys()].flatMap(foldersOf));
@@ -118,7 +118,7 @@ function createHost(sources: ReadonlyMap<string, VirtualFile>): ts.CompilerHost 
 
 function formatDiagnostic(
   { file, start = 0, messageText }: ts.Diagnostic,
-  sources: ReadonlyMap<string, VirtualFile>,
+  sources: ReadonlyMap<string, CompilerFile>,
 ): string {
   const text = ts.flattenDiagnosticMessageText(messageText, '\n    ');
   if (!file) return text;

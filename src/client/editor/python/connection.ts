@@ -5,7 +5,7 @@
 
 export type ServerWorker = Pick<Worker, 'postMessage' | 'onmessage' | 'onerror' | 'terminate'>;
 
-export interface Connection {
+export interface LanguageServerConnection {
   /** Resolves to null if there is no result, the server reports an error or the connection is closed. */
   request<Result>(method: string, params: object): Promise<Result | null>;
   notify(method: string, params: object): void;
@@ -18,7 +18,7 @@ type Incoming =
   | { type: 'browser/newWorker'; initialData: unknown; port: MessagePort }
   | { type?: undefined; id?: number; method?: string; result?: unknown };
 
-export function connect(createWorker: () => ServerWorker): Connection {
+export function connect(createWorker: () => ServerWorker): LanguageServerConnection {
   const lifetime = new AbortController();
   const closed = new Promise<void>((resolve) => lifetime.signal.addEventListener('abort', () => resolve()));
   const pending = new Map<number, (result: unknown) => void>();

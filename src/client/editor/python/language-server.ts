@@ -1,6 +1,6 @@
 import type * as lsp from 'vscode-languageserver-types';
 import type { Files } from '../../../domain/files.ts';
-import { connect, type Connection, type ServerWorker } from './connection.ts';
+import { connect, type LanguageServerConnection, type ServerWorker } from './connection.ts';
 import { ruleSettings } from './rules.ts';
 
 /** What a learner's code runs with. */
@@ -12,7 +12,7 @@ export interface PythonEnvironment {
 }
 
 /** basedpyright, with one workspace. */
-export interface LanguageServer extends Omit<Connection, 'notify'> {
+export interface LanguageServer extends Omit<LanguageServerConnection, 'notify'> {
   /** Replaces the workspace's files. Only those that differ are sent. */
   setFiles(files: Files): void;
   /** Undefined if the server could not check the file. */
@@ -86,7 +86,7 @@ export async function startLanguageServer(
 }
 
 /** Every file stays open. Imports resolve only to files that also exist in the server's own file system. */
-function createFileSender(connection: Connection): LanguageServer['setFiles'] {
+function createFileSender(connection: LanguageServerConnection): LanguageServer['setFiles'] {
   let sent: Files = {};
   let version = 0;
   return (files) => {

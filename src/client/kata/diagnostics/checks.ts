@@ -21,7 +21,7 @@ import { startShell, toTree } from '../terminal/shell.ts';
 export type DiagnosedKatas = Record<'short' | 'server' | 'cluster', string | undefined>;
 
 /** Runs one check and records its result, including any text that it resolves to. It never rejects. */
-export type Check = (name: string, run: () => Promise<unknown>) => Promise<void>;
+export type DiagnosticCheck = (name: string, run: () => Promise<unknown>) => Promise<void>;
 
 const probes = {
   'Verdicts on a memory leak': `const kept = []; it('leaks', async () => expect(await retention((track) => {
@@ -30,7 +30,7 @@ const probes = {
 };
 
 /** Boots a container and runs every check in it. */
-export async function runChecks(slugs: DiagnosedKatas, check: Check): Promise<void> {
+export async function runChecks(slugs: DiagnosedKatas, check: DiagnosticCheck): Promise<void> {
   let container: BootedContainer | undefined;
   await check('Boot', async () => {
     const options = { engineUrl: gradingUrls.nodeEngineUrl, timeoutMs: 120_000 };

@@ -1,6 +1,6 @@
 import { effect, untracked } from '@preact/signals';
 import { jsonItem } from '../../../browser/storage/stored-item.ts';
-import type { Layout } from '../state/layout.ts';
+import type { KataLayout } from '../state/layout.ts';
 import { persistedSignal, within } from '../../ui/persisted-signal.ts';
 import type { Workspace } from '../state/workspace.ts';
 import { fileOfStage } from '../verdict/stages.ts';
@@ -10,7 +10,7 @@ export const sectionOf = (stage: string): HTMLElement | undefined =>
   document.getElementById(`stage-${stage}`) ?? undefined;
 
 /** Shows the brief at `target`, and moves the focus there. */
-export function showInBrief(layout: Layout, target: HTMLElement | undefined): void {
+export function showInBrief(layout: KataLayout, target: HTMLElement | undefined): void {
   layout.briefTarget.value = target;
   if (!layout.isVisible('brief')) layout.show('brief');
   if (target && target.tabIndex < 0) target.tabIndex = -1;

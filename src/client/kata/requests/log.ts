@@ -6,7 +6,7 @@ import type { RequestResult } from '../../../grading/core/serve.ts';
 import { announcement } from './format.ts';
 
 /** A request and, once it has arrived, its response. */
-export interface Exchange {
+export interface HttpExchange {
   kind: 'exchange';
   id: number;
   request: HttpRequest;
@@ -25,7 +25,7 @@ export interface ServerEvent {
 
 /** The page's requests and responses, newest first. They are not stored. */
 export interface RequestLog {
-  entries: ReadonlySignal<readonly (Exchange | ServerEvent)[]>;
+  entries: ReadonlySignal<readonly (HttpExchange | ServerEvent)[]>;
   /** For screen readers. */
   announcements: ReadonlySignal<readonly string[]>;
   begin(request: HttpRequest): number;
@@ -38,16 +38,16 @@ export interface RequestLog {
 const maxEntries = 100;
 
 export function createRequestLog(): RequestLog {
-  const entries = signal<readonly (Exchange | ServerEvent)[]>([]);
+  const entries = signal<readonly (HttpExchange | ServerEvent)[]>([]);
   const announcements = signal<readonly string[]>([]);
   let count = 0;
-  const add = (entry: Exchange | ServerEvent): void => {
+  const add = (entry: HttpExchange | ServerEvent): void => {
     entries.value = [entry, ...entries.value].slice(0, maxEntries);
   };
   const announce = (text: string): void => {
     announcements.value = [...announcements.value, text].slice(-maxEntries);
   };
-  const exchanges = (): Exchange[] => entries.value.filter((entry) => entry.kind === 'exchange');
+  const exchanges = (): HttpExchange[] => entries.value.filter((entry) => entry.kind === 'exchange');
   return {
     entries,
     announcements,

@@ -5,7 +5,7 @@ import { jsonItem } from '../../../browser/storage/stored-item.ts';
 import { oneOf, persistedSignal } from '../../ui/persisted-signal.ts';
 import { draftOf, parseDraft, type RequestDraft } from './draft.ts';
 import { redirectOf } from './redirect.ts';
-import { createRequestLog, type Exchange, type RequestLog } from './log.ts';
+import { createRequestLog, type HttpExchange, type RequestLog } from './log.ts';
 import {
   serverRuntimes,
   ServerSupervisor,
@@ -25,11 +25,11 @@ export interface RequestConsole {
   running: ReadonlySignal<RunningServer | undefined>;
   /** Sends the draft. */
   send(): void;
-  resend(exchange: Exchange): void;
+  resend(exchange: HttpExchange): void;
   /** Loads a request into the draft, and fills in the placeholders whose values are known. */
   edit(request: HttpRequest): void;
   /** Follows a response's `Location` if it points to this server. */
-  follow(exchange: Exchange): void;
+  follow(exchange: HttpExchange): void;
   restart(): void;
 }
 

@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Stage } from '../../../domain/kata/kata.ts';
-import { isDirty, type Session } from '../../../browser/autosave/session.ts';
+import { isDirty, type AutosaveSession } from '../../../browser/autosave/session.ts';
 import type { StorageProblem } from '../../../browser/storage/storage-problem.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { corePasses, kataProgress, type KataProgress } from '../../../browser/storage/passes.ts';
@@ -55,7 +55,7 @@ export function derive(
   };
 }
 
-function saveStateOf(session: Session): string {
+function saveStateOf(session: AutosaveSession): string {
   if (session.conflict || session.storageProblem) return 'Not saved';
   if (isDirty(session)) return 'Saving…';
   return session.revision > 0 ? 'Saved' : '';

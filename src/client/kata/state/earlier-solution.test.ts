@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Kata } from '../../../domain/kata/kata.ts';
-import type { Snapshot } from '../../../browser/storage/records.ts';
+import type { WorkspaceSnapshot } from '../../../browser/storage/records.ts';
 import { findEarlierSolution } from './earlier-solution.ts';
 
 const data = {
@@ -11,7 +11,7 @@ const data = {
     katas: [{ slug: 'engine', href: '', title: 'An engine', effort: 'easy', stages: ['start', 'stop'] }],
   },
 };
-const snapshot = (files: Snapshot['files'], ...passed: string[]): Snapshot => ({
+const snapshot = (files: WorkspaceSnapshot['files'], ...passed: string[]): WorkspaceSnapshot => ({
   slug: 'engine',
   files,
   kataVersion: 1,
@@ -19,7 +19,7 @@ const snapshot = (files: Snapshot['files'], ...passed: string[]): Snapshot => ({
   reason: 'submit',
   passed,
 });
-const found = (...snapshots: Snapshot[]) =>
+const found = (...snapshots: WorkspaceSnapshot[]) =>
   findEarlierSolution(data, { listSnapshots: (slug) => Promise.resolve(slug === 'engine' ? snapshots : []) });
 
 it('finds the latest code that passed all stages of the preceding kata, without its tests', async () => {

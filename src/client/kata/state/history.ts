@@ -1,7 +1,7 @@
 import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import { filesWithoutBom } from '../../../browser/editor-text.ts';
 import { initialFilesOf, workIdOf, type PageData } from '../page-data.ts';
-import type { Snapshot } from '../../../browser/storage/records.ts';
+import type { WorkspaceSnapshot } from '../../../browser/storage/records.ts';
 import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
 import type { Notices } from './notices.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
@@ -9,9 +9,9 @@ import type { CodeState } from '../../../browser/autosave/code.ts';
 /** Restores earlier code. The current code is snapshotted first, so that this can be undone. */
 export interface CodeHistory {
   /** Newest first. Rejects if storage fails. */
-  list(): Promise<Snapshot[]>;
+  list(): Promise<WorkspaceSnapshot[]>;
   reset(): Promise<void>;
-  restore(snapshot: Snapshot): Promise<void>;
+  restore(snapshot: WorkspaceSnapshot): Promise<void>;
   /** The initial files of the kata's current version. */
   starter: Files;
 }

@@ -9,7 +9,7 @@ import type { FolderEntry } from '../import/folder-entries.ts';
 import type { KataFolder } from '../import/kata-folder.ts';
 import type { ImportSource } from '../import/read-import.ts';
 import type { OpenedReport } from '../import/read-report.ts';
-import type { Layout } from './layout.ts';
+import type { KataLayout } from './layout.ts';
 import { languageOf, type PageData } from '../page-data.ts';
 import { reportFoldKey } from '../verdict/stages.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
@@ -28,7 +28,7 @@ export interface ImportActions {
 interface ImportActionsOptions {
   data: PageData;
   code: CodeState;
-  layout: Layout;
+  layout: KataLayout;
   notices: Notices;
   /** Resolves to a summary for the learner. */
   importExport(file: File): Promise<string | undefined>;

@@ -29,7 +29,7 @@ export const defaultShares = { 'brief-share': 44, 'wide-share': 57 };
 type ShareName = keyof typeof defaultShares;
 
 /** The page's layout. It is stored, except for what depends on the window's size. */
-export interface Layout {
+export interface KataLayout {
   pane: Signal<Pane>;
   side: Signal<Side>;
   /** The panes that this kata has. */
@@ -88,7 +88,7 @@ export function openLayout(
   files: readonly string[],
   firstFile: string,
   missing: readonly Pane[],
-): Layout {
+): KataLayout {
   const available = <P extends Pane>(all: readonly P[]): P[] => all.filter((pane) => !missing.includes(pane));
   const narrow = mediaSignal(narrowQuery);
   const large = mediaSignal(largeQuery);

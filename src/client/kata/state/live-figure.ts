@@ -10,7 +10,7 @@ import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { jsonItem } from '../../../browser/storage/stored-item.ts';
 import { isBoolean, persistedSignal } from '../../ui/persisted-signal.ts';
 import type { PageData } from '../page-data.ts';
-import type { Session } from '../../../browser/autosave/session.ts';
+import type { AutosaveSession } from '../../../browser/autosave/session.ts';
 import { gradedFiles } from '../../../grading/verdict/submission.ts';
 
 /** The figure updates after this long a pause in typing. */
@@ -33,7 +33,7 @@ export interface LiveFigure {
 export function createLiveFigure(
   url: string,
   { kata, starter }: PageData,
-  session: ReadonlySignal<Session>,
+  session: ReadonlySignal<AutosaveSession>,
   loadRuntime: () => Runtime | Promise<Runtime> = workerRuntime,
 ): LiveFigure {
   const loadScene = once(async () => (await fetchFile(url)).text());

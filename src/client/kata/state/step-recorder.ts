@@ -11,7 +11,7 @@ import { requestFor } from '../verdict/grader.ts';
 import type { Python } from './python.ts';
 
 /** A test to step through. */
-export interface StepsRequest {
+export interface KataStepsRequest {
   kind: GradeKind;
   test: TestReport;
   /** The index of an event in the replay, whose handler to open at. */
@@ -28,8 +28,8 @@ export interface RecordedTest {
 }
 
 /** Records a test with the current code, in the Worker. Rejects with a message for the learner if a download fails. */
-export type StepRecorder = (
-  request: StepsRequest,
+export type KataStepRecorder = (
+  request: KataStepsRequest,
   signal: AbortSignal,
 ) => Promise<RecordedTest | NoRecording>;
 
@@ -43,7 +43,7 @@ export function createStepRecorder(
   { autosave }: CodeState,
   hiddenSuites: () => Promise<StageSuite[]>,
   python: Python | undefined,
-): StepRecorder {
+): KataStepRecorder {
   // Each open failure with an endless loop asks for a recording, and the stepper then asks for the same one.
   const limit = createLimiter(1);
   let latest: { key: string; recorded: RecordedTest } | undefined;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { NoRecording } from '../../../domain/steps/recording.ts';
-import type { RecordedTest, StepsRequest } from './step-recorder.ts';
+import type { RecordedTest, KataStepsRequest } from './step-recorder.ts';
 import type { Workspace } from './workspace.ts';
 
 interface Steps {
@@ -11,7 +11,7 @@ interface Steps {
 }
 
 /** Records a test, and stops if the component goes away. It waits for a run that is being timed. */
-export function useSteps(workspace: Workspace, request: StepsRequest): Steps {
+export function useSteps(workspace: Workspace, request: KataStepsRequest): Steps {
   const [result, setResult] = useState<RecordedTest | NoRecording>();
   const [error, setError] = useState<Error>();
   const isDue = !workspace.verdicts.grading.value && !error;

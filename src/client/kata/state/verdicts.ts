@@ -5,7 +5,7 @@ import type { Report } from '../../../domain/report.ts';
 import type { RunEvent } from '../../../grading/core/events.ts';
 import { mergeResults } from '../../../browser/storage/merge-results.ts';
 import { corePasses } from '../../../browser/storage/passes.ts';
-import type { ResultsRecord, Verdict } from '../../../browser/storage/records.ts';
+import type { ResultsRecord, KataVerdict } from '../../../browser/storage/records.ts';
 import type { WorkspaceStore } from '../../../browser/storage/database/store.ts';
 import { createGrader, describePoints, type GraderOptions } from '../verdict/grader.ts';
 import { passesOf } from '../../../domain/kata/core-tests.ts';
@@ -91,9 +91,9 @@ export function openVerdicts(options: VerdictsOptions): Verdicts {
   };
   const language = options.language === 'python' ? options.language : undefined;
   /** Passes are shared by the languages, but a report is about the code in one of them. */
-  const own = (verdict?: Verdict): Verdict | undefined =>
+  const own = (verdict?: KataVerdict): KataVerdict | undefined =>
     verdict?.language === language ? verdict : undefined;
-  const saveVerdict = (kind: GradeKind, graded: Verdict) => {
+  const saveVerdict = (kind: GradeKind, graded: KataVerdict) => {
     const verdict = { ...graded, ...(language && { language }) };
     if (kind === 'run') return updateResults((old) => ({ ...old, run: verdict }));
     const { passed, corePassed } = passesOf(verdict.report);

@@ -5,7 +5,7 @@ import type { grade, GradeRequest } from '../../../grading/core/grade.ts';
 import type { RunEvent } from '../../../grading/core/events.ts';
 import { emptyReport, reduce } from '../../../grading/core/reduce.ts';
 import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
-import type { Verdict } from '../../../browser/storage/records.ts';
+import type { KataVerdict } from '../../../browser/storage/records.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { formatPublicPoints, publicPoints } from '../../../domain/scoring/public-points.ts';
 import type { Rubric } from '../../../domain/scoring/schemas.ts';
@@ -36,7 +36,7 @@ interface Grader {
    * `only` limits the run to one test. Resolves to undefined if the run was stopped. Rejects only if the hidden
    * suites or the runtime cannot be loaded.
    */
-  grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<Verdict | undefined>;
+  grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<KataVerdict | undefined>;
   stop(): void;
 }
 
@@ -73,7 +73,7 @@ export function createGrader(options: GraderOptions): Grader {
 /** What an assignment's page says about the points of the last Submit. Undefined for any other kata. */
 export function describePoints(
   { rubric, kataVersion }: Pick<GraderOptions, 'rubric' | 'kataVersion'>,
-  verdict: Verdict | undefined,
+  verdict: KataVerdict | undefined,
 ): string | undefined {
   if (!rubric) return undefined;
   if (!verdict) return 'Choose Submit to see your points.';

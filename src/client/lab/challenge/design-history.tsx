@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { downloadFile } from '../../../browser/storage/export/download.ts';
 import { openStore } from '../../../browser/storage/open-store.ts';
-import type { Snapshot } from '../../../browser/storage/records.ts';
+import type { WorkspaceSnapshot } from '../../../browser/storage/records.ts';
 import { designFileName, formatChallengeMarks } from '../../../domain/course/challenge.ts';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
@@ -27,7 +27,7 @@ const reasons = {
 /** Submitted and replaced designs. One that no longer fits the challenge can still be downloaded. */
 export function DesignHistory({ challenge, slug, refreshOn, onRestore }: DesignHistoryProps) {
   const [isOpen, setOpen] = useState(false);
-  const [snapshots, setSnapshots] = useState<Snapshot[] | 'unreadable'>();
+  const [snapshots, setSnapshots] = useState<WorkspaceSnapshot[] | 'unreadable'>();
   useEffect(() => {
     if (isOpen)
       void openStore()

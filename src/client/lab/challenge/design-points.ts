@@ -1,12 +1,12 @@
 import { formatPublicPoints, publicPoints } from '../../../domain/scoring/public-points.ts';
 import { verdictReport } from '../../../lab/challenge/verdict-report.ts';
 import type { ChallengePage } from './page-data.ts';
-import type { Submission } from './use-submission.ts';
+import type { ChallengeSubmission } from './use-submission.ts';
 
 /** What an assignment's page says about the points of a submission. Undefined until the submission has been judged. */
 export function describeDesignPoints(
   { challenge, rubric }: Pick<ChallengePage, 'challenge' | 'rubric'>,
-  { verdict, own }: Pick<Submission, 'verdict' | 'own'>,
+  { verdict, own }: Pick<ChallengeSubmission, 'verdict' | 'own'>,
 ): string | undefined {
   if (!rubric || !verdict) return undefined;
   if (own.length > 0)

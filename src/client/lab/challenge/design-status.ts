@@ -4,12 +4,12 @@ import { dollars } from '../../../lab/challenge/describe.ts';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { Design } from '../../../lab/model/design.ts';
 import { costOf } from '../../../lab/model/prices.ts';
-import type { Summary } from '../editor/status-bar.tsx';
+import type { StatusSummary } from '../editor/status-bar.tsx';
 import { verdict as describeResult } from '../results/verdict.ts';
 import type { OpenTest } from './use-open-test.ts';
 
 /** With handlers, nothing runs by itself, so there is at most a problem to report. */
-export function summarise(challenge: Challenge, test: OpenTest): Summary | undefined {
+export function summarise(challenge: Challenge, test: OpenTest): StatusSummary | undefined {
   const { scenario, design, verdict, problem, isBusy } = test;
   if (problem !== undefined) return { state: 'failed', text: problem };
   if (challenge.handlers) return undefined;

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { undoPauseMs, type UndoDirection } from '../../editor/undo-steps.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { createUndoHistory } from '../editor/undo-history.ts';
-import type { History } from '../editor/use-history.ts';
+import type { UndoActions } from '../editor/use-history.ts';
 
 /** A design as the page shows it: the drawing with its tables, and the code. */
 export interface ShownDesign {
@@ -11,7 +11,7 @@ export interface ShownDesign {
 }
 
 /** One history for the drawing and the code. A component that reads `undo` or `redo` renders again when they change. */
-export interface DesignUndo extends History {
+export interface DesignUndo extends UndoActions {
   /** Records any change that was not typed. All that arrives from other tabs in a row is one step. */
   record: (design: ShownDesign, isFromOtherTab: boolean) => void;
   /** `direction` is set if the code editor's own undo or redo made the change. */
@@ -36,7 +36,7 @@ export function createDesignUndo(
     canStep.undo.value = history.has('undo');
     canStep.redo.value = history.has('redo');
   };
-  const actionFor = (direction: UndoDirection): History['undo'] => {
+  const actionFor = (direction: UndoDirection): UndoActions['undo'] => {
     if (!canStep[direction].value) return undefined;
     return () => {
       const design = history.step(direction);

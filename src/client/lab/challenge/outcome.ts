@@ -1,8 +1,8 @@
 /** What a submission means for a learner, given what they had passed before. */
 import { countStages, formatChallengeMarks } from '../../../domain/course/challenge.ts';
-import type { ScenarioVerdict, Verdict } from '../../../lab/challenge/judge.ts';
+import type { ScenarioVerdict, ChallengeVerdict } from '../../../lab/challenge/judge.ts';
 
-export interface Outcome {
+export interface SubmissionOutcome {
   /** `advanced`: an interview's question is passed, and no later one has run. `regressed`: a stage that was passed fails. */
   kind: 'none' | 'running' | 'solved' | 'advanced' | 'regressed' | 'failed' | 'not-judged';
   heading: string;
@@ -12,15 +12,21 @@ export interface Outcome {
 
 interface Judged {
   earlier: readonly string[];
-  verdict?: Pick<Verdict, 'state' | 'marks'> & { scenarios: readonly Pick<ScenarioVerdict, 'state'>[] };
+  verdict?: Pick<ChallengeVerdict, 'state' | 'marks'> & {
+    scenarios: readonly Pick<ScenarioVerdict, 'state'>[];
+  };
 }
 
-export function outcomeOf({ earlier, verdict }: Judged, stages: number): Outcome {
+export function outcomeOf({ earlier, verdict }: Judged, stages: number): SubmissionOutcome {
   if (!verdict) return { kind: 'running', heading: 'Running the tests…', passed: 0 };
   const { state, marks, scenarios } = verdict;
   const passed = countStages(marks);
   const before = countStages(earlier);
-  const outcome = (kind: Outcome['kind'], heading: string): Outcome => ({ kind, heading, passed });
+  const outcome = (kind: SubmissionOutcome['kind'], heading: string): SubmissionOutcome => ({
+    kind,
+    heading,
+    passed,
+  });
   const current = `Stage ${String(Math.max(before, passed) + 1)}`;
   const hasFailure = state === 'failed' || scenarios.some((scenario) => scenario.state !== 'passed');
 
@@ -43,10 +49,10 @@ export function outcomeWithoutResults(
   marks: readonly string[],
   stages: number,
   hasSubmitted: boolean,
-): Outcome {
+): SubmissionOutcome {
   const solved = formatChallengeMarks(marks);
   const passed = countStages(marks);
-  const outcome = (heading: string): Outcome => ({ kind: 'none', heading, passed });
+  const outcome = (heading: string): SubmissionOutcome => ({ kind: 'none', heading, passed });
   if (solved) return outcome(`Already ${solved}`);
   if (passed > 0) return outcome(`Stage ${String(passed)} of ${String(stages)} already passed`);
   return outcome(hasSubmitted ? 'Submit again for results' : 'Not submitted yet');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkDesign } from '../../../lab/model/check-design.ts';
-import type { Size } from '../../../lab/model/overload.ts';
+import type { ComponentSize } from '../../../lab/model/overload.ts';
 import { describeOverspending } from './overspending.ts';
 
 const parts = {
@@ -11,7 +11,7 @@ const parts = {
 const design = checkDesign({ parts }, 'a design');
 const challenge = { budget: 250, prices: { service: 50, database: 100, diskPerGb: 1 } };
 
-test.each<[Size[], RegExp]>([
+test.each<[ComponentSize[], RegExp]>([
   [[], /^$/],
   [[{ shards: 2 }], /^$/],
   [[{ shards: 3 }], /the suggested size.*at least \$350 a month, over the budget of \$250/],

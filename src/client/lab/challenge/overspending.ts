@@ -4,7 +4,7 @@ import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { Component } from '../../../lab/model/components.ts';
 import type { Design } from '../../../lab/model/design.ts';
 import { machineCount } from '../../../lab/model/kinds.ts';
-import type { Overload, Size } from '../../../lab/model/overload.ts';
+import type { Overload, ComponentSize } from '../../../lab/model/overload.ts';
 import { costOf } from '../../../lab/model/prices.ts';
 import type { ComponentResult } from '../../../lab/model/result.ts';
 import { sum } from '../../../domain/sum.ts';
@@ -19,7 +19,7 @@ export function describeOverspending(
   if (!parts[part]) return undefined;
   const others = Object.keys(parts).filter((id) => id !== part);
   const otherCosts = sum(others.map((id) => costOf(parts[id], prices, usage?.[id])));
-  const costWith = (size: Size): number => {
+  const costWith = (size: ComponentSize): number => {
     const resized = { ...parts[part], ...size } as Component;
     // Autoscaling may already run more instances than the new minimum.
     const instances = Math.max(machineCount(resized), usage?.[part]?.instances ?? 0);

@@ -12,7 +12,7 @@ import { titleOf } from '../results/labels.ts';
 import { FirstAnswer } from './first-answer.tsx';
 import type { ChallengePage } from './page-data.ts';
 import { TestList, type TestListProps } from './test-list.tsx';
-import type { Submission } from './use-submission.ts';
+import type { ChallengeSubmission } from './use-submission.ts';
 import { describeDesignPoints } from './design-points.ts';
 
 interface ResultsPanelProps extends Omit<TestListProps, 'challenge'> {
@@ -110,7 +110,7 @@ function describeRegression({ page, submission, outcome }: ResultsPanelProps): s
   return `${titles || 'The budget check'} passed in stage ${String(outcome.passed + 1)}, but not with this design.`;
 }
 
-function Progress({ scenarios, finished, progress }: Submission) {
+function Progress({ scenarios, finished, progress }: ChallengeSubmission) {
   const isFinished = (id: string): boolean => finished.some((each) => each.id === id);
   const done = sum(scenarios.map(({ id }) => (isFinished(id) ? 1 : (progress[id] ?? 0))));
   return <progress aria-label="Tests run" max={scenarios.length + 1} value={done + 1} />;

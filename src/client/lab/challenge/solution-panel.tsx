@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { fetchFile } from '../../../browser/loading/fetch-file.ts';
 import { useLazy } from '../../../browser/loading/use-lazy.ts';
-import type { Reference, Solution } from '../../../lab/challenge/schema.ts';
+import type { Reference, ChallengeSolution } from '../../../lab/challenge/schema.ts';
 
 interface SolutionPanelProps {
   /** Undefined while the solution is withheld. */
@@ -22,8 +22,8 @@ export function SolutionPanel({ url, isSolved, isDebrief, shown, onShow }: Solut
     if (isDebrief && isSolved) setOpen(true);
   }, [isSolved]);
   const isAllowed = isSolved || hasAgreed;
-  const load = async (): Promise<Solution> =>
-    JSON.parse(await (await fetchFile(url ?? '')).text()) as Solution;
+  const load = async (): Promise<ChallengeSolution> =>
+    JSON.parse(await (await fetchFile(url ?? '')).text()) as ChallengeSolution;
   const { loaded, error } = useLazy('The reference designs', load, isOpen && isAllowed);
   if (url === undefined) return <p class="soft">The reference designs have not been released yet.</p>;
   return (

@@ -4,7 +4,7 @@
  */
 import { compressText, decompressText } from '../../../browser/compressed-text.ts';
 import type { DesignVerdict } from '../../../browser/storage/records.ts';
-import type { Verdict } from '../../../lab/challenge/judge.ts';
+import type { ChallengeVerdict } from '../../../lab/challenge/judge.ts';
 import type { Measurement } from '../../../lab/engine/measure.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 
@@ -15,12 +15,12 @@ export interface JudgedDesign {
   own: readonly string[];
   /** The marks that the learner had before. */
   earlier: readonly string[];
-  verdict: Verdict<Measurement>;
+  verdict: ChallengeVerdict<Measurement>;
   note?: string | undefined;
 }
 
 /** The titles of what failed. Undefined if the design was rejected or not judged, which puts nothing right. */
-export function failedTitles({ state, scenarios, answer }: Verdict<unknown>): string[] | undefined {
+export function failedTitles({ state, scenarios, answer }: ChallengeVerdict<unknown>): string[] | undefined {
   if (state !== 'solved' && state !== 'failed') return undefined;
   const judged = answer ? [answer, ...scenarios] : scenarios;
   return judged.filter((each) => each.state === 'failed').map(({ title }) => title);

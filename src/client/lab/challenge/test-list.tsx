@@ -8,16 +8,16 @@ import type { Overload } from '../../../lab/model/overload.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { RunPlots } from '../results/run-plots.tsx';
 import { RunReport } from '../results/run-report.tsx';
-import type { Outcome } from './outcome.ts';
+import type { SubmissionOutcome } from './outcome.ts';
 import { describeOverspending } from './overspending.ts';
 import type { OpenTest } from './use-open-test.ts';
-import type { Submission } from './use-submission.ts';
+import type { ChallengeSubmission } from './use-submission.ts';
 
 export interface TestListProps {
   challenge: Challenge;
   kit: HandlerKit | undefined;
-  submission: Submission | undefined;
-  outcome: Outcome;
+  submission: ChallengeSubmission | undefined;
+  outcome: SubmissionOutcome;
   test: OpenTest;
   /** The selected component, whose backlog is plotted. */
   component: string | undefined;

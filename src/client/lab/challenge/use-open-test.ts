@@ -9,12 +9,12 @@ import type { Design } from '../../../lab/model/design.ts';
 import { inspectSheet } from '../editor/sheet/inspect.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import type { PriceOverride } from '../knobs.ts';
-import { useRun, type RunState } from '../runner/use-run.ts';
+import { useRun, type MeasurementState } from '../runner/use-run.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 import { sizeProblem, withPhysics } from './challenge-sheet.ts';
-import type { Outcome } from './outcome.ts';
+import type { SubmissionOutcome } from './outcome.ts';
 import type { ChallengePage } from './page-data.ts';
-import { unsealScenarios, type Submission } from './use-submission.ts';
+import { unsealScenarios, type ChallengeSubmission } from './use-submission.ts';
 
 interface OpenTestInput {
   page: ChallengePage;
@@ -22,8 +22,8 @@ interface OpenTestInput {
   inspection: ReturnType<typeof inspectSheet>;
   handlers: string | undefined;
   own: LearnerKatas;
-  submission: Submission | undefined;
-  outcome: Outcome;
+  submission: ChallengeSubmission | undefined;
+  outcome: SubmissionOutcome;
   /** Whether the design on the canvas is that of the submission. */
   isSubmitted: boolean;
   isLoading: boolean;
@@ -83,7 +83,11 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
   const paused = !isLive || input.isLoading || problem !== undefined;
   const live = useRun({ ...config, own, prices, paused }, undefined);
 
-  const judgeLive = ({ measured, busy, failure = problem }: RunState<undefined>): TestResult | undefined => {
+  const judgeLive = ({
+    measured,
+    busy,
+    failure = problem,
+  }: MeasurementState<undefined>): TestResult | undefined => {
     if (failure !== undefined) return { state: 'not-judged', missed: [failure] };
     if (!measured) return undefined;
     // While a run is pending, the measurement is that of an earlier design.
@@ -133,7 +137,7 @@ function useUsualScenario(page: ChallengePage): Scenario {
 }
 
 /** The first scenario that a finished submission did not pass. */
-function failedScenario(submission: Submission | undefined): Scenario | undefined {
+function failedScenario(submission: ChallengeSubmission | undefined): Scenario | undefined {
   const unpassed = submission?.verdict?.scenarios.find(({ state }) => state !== 'passed');
   return submission?.scenarios.find(({ id }) => id === unpassed?.id);
 }

@@ -5,7 +5,7 @@ import type { DesignVerdict } from '../../../browser/storage/records.ts';
 import { openTabsChannel } from '../../../browser/storage/tabs-channel.ts';
 import { openCode, saveOnLeaving, type CodeState } from '../../../browser/autosave/code.ts';
 import { challengeId } from '../../../domain/course/challenge.ts';
-import type { Verdict } from '../../../lab/challenge/judge.ts';
+import type { ChallengeVerdict } from '../../../lab/challenge/judge.ts';
 import type { Challenge } from '../../../lab/challenge/schema.ts';
 import type { Measurement } from '../../../lab/engine/measure.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
@@ -25,7 +25,7 @@ export interface SavedDesign
   /** Undefined until storage has been read. */
   code: CodeState | undefined;
   /** Adds a submitted design to the history, and stores its marks and its verdict. Never rejects. */
-  record: (sheet: Sheet, verdict: Verdict<Measurement>, stored: DesignVerdict) => Promise<void>;
+  record: (sheet: Sheet, verdict: ChallengeVerdict<Measurement>, stored: DesignVerdict) => Promise<void>;
 }
 
 export function useSavedDesign(challenge: Challenge, slug = challengeId(challenge.slug)): SavedDesign {

@@ -6,7 +6,7 @@ import { fingerprint } from '../../../domain/fingerprint.ts';
 import { once } from '../../../domain/once.ts';
 import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
 import { judgeSubmission } from '../../../lab/challenge/judge-submission.ts';
-import { normalScenario, type ScenarioVerdict, type Verdict } from '../../../lab/challenge/judge.ts';
+import { normalScenario, type ScenarioVerdict, type ChallengeVerdict } from '../../../lab/challenge/judge.ts';
 import type { Scenario } from '../../../lab/challenge/schema.ts';
 import type { Measurement, RunConfig } from '../../../lab/engine/measure.ts';
 import { loadSandbox } from '../runner/sandbox-runner.ts';
@@ -19,14 +19,14 @@ import { createSimulator } from './simulate-in-workers.ts';
 import { failedTitles, packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
 import type { SavedDesign } from './use-saved-design.ts';
 
-export interface Submission extends Omit<JudgedDesign, 'verdict'> {
+export interface ChallengeSubmission extends Omit<JudgedDesign, 'verdict'> {
   /** The normal load and the hidden scenarios. Empty while they are loading. */
   scenarios: readonly Scenario[];
   finished: readonly ScenarioVerdict<Measurement>[];
   /** The share of each run with handlers that is done, by the ID of its scenario. */
   progress: Record<string, number>;
   /** Undefined while the submission is being judged. */
-  verdict?: Verdict<Measurement>;
+  verdict?: ChallengeVerdict<Measurement>;
 }
 
 const builtInOnly =
@@ -48,7 +48,7 @@ export function unsealScenarios({ scenarios: { sealed, key } }: ChallengePage): 
 async function restoreSubmission(
   page: ChallengePage,
   stored: DesignVerdict,
-): Promise<Submission | undefined> {
+): Promise<ChallengeSubmission | undefined> {
   const judged = await unpackVerdict(stored, page.judgeId);
   const hidden = judged && (await unsealScenarios(page).catch(() => undefined));
   if (!judged || !hidden) return undefined;
@@ -63,9 +63,12 @@ export function useSubmission(
   page: ChallengePage,
   saved: SavedDesign,
   kit: HandlerKit | undefined,
-): { submission: Submission | undefined; submit: (own: LearnerKatas, maxStages?: number) => Promise<void> } {
+): {
+  submission: ChallengeSubmission | undefined;
+  submit: (own: LearnerKatas, maxStages?: number) => Promise<void>;
+} {
   const { challenge, judgeId } = page;
-  const [submission, setSubmission] = useState<Submission>();
+  const [submission, setSubmission] = useState<ChallengeSubmission>();
   /** The time of the last verdict that this tab gave. */
   const judgedAt = useRef<number>();
   useEffect(() => {
@@ -80,7 +83,7 @@ export function useSubmission(
       isCurrent = false;
     };
   }, [saved.verdict?.at, saved.verdict?.packed]);
-  const update = (change: (before: Submission) => Partial<Submission>): void =>
+  const update = (change: (before: ChallengeSubmission) => Partial<ChallengeSubmission>): void =>
     setSubmission((before) => before && { ...before, ...change(before) });
   const prepare = useMemo(
     () =>
@@ -103,7 +106,7 @@ export function useSubmission(
     const sheet = saved.whole();
     const submitted = { sheet, own: fingerprintsOf(katas), earlier: saved.marks };
     setSubmission({ ...submitted, scenarios: [], finished: [], progress: {} });
-    const end = (state: Verdict['state'], problems: string[] = []): void =>
+    const end = (state: ChallengeVerdict['state'], problems: string[] = []): void =>
       update(() => ({ verdict: { state, problems, scenarios: [], marks: [] } }));
     const tooLarge = sizeProblem(challenge, sheet);
     if (tooLarge) return end('rejected', [tooLarge]);

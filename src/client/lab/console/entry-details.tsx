@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import { Button } from '../../../figures/parts/button.tsx';
-import type { CallFault, Outcome } from '../../../lab/handlers/console/actions.ts';
+import type { CallFault, ActionOutcome } from '../../../lab/handlers/console/actions.ts';
 import { formatDuration } from '../../../lab/model/format.ts';
 import type { HandlerStory } from '../../../lab/model/handler-findings.ts';
 import { InlineCode } from '../../ui/inline-code.tsx';
@@ -9,7 +9,7 @@ import { StepInto } from '../handlers/stepping/step-into.tsx';
 import { StoryPicture } from '../handlers/story/story-picture.tsx';
 
 interface EntryDetailsProps {
-  outcome: Outcome | undefined;
+  outcome: ActionOutcome | undefined;
   fault: CallFault | undefined;
   /** The name of a component in the diagram. */
   nameOf: (id: string) => string;

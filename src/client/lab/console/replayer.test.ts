@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RunConfig } from '../../../lab/engine/measure.ts';
-import { countShared, Replayer, type Entry, type Play, type ReplayState } from './replayer.ts';
+import { countShared, Replayer, type ConsoleEntry, type PlayActions, type ReplayState } from './replayer.ts';
 
 const run = {} as RunConfig;
 const edited = {} as RunConfig;
-const listOf = (...operations: string[]): Entry[] =>
+const listOf = (...operations: string[]): ConsoleEntry[] =>
   operations.map((operation, id) => ({ operation, input: '{}', id }));
 
 /** A sandbox in which the operation `loop` times out, and whose replays end when the test says so. */
@@ -12,7 +12,7 @@ function setUp() {
   const played: string[] = [];
   const results: ReplayState[] = [];
   const pending: (() => void)[] = [];
-  const play: Play = ({ actions }) => {
+  const play: PlayActions = ({ actions }) => {
     const names = actions.map((action) => ('operation' in action ? action.operation : ''));
     played.push(names.join(' '));
     const action = names.indexOf('loop');

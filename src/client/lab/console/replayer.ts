@@ -4,41 +4,41 @@ import type { RunConfig } from '../../../lab/engine/measure.ts';
 import type {
   Action,
   EndlessLoop,
-  Outcome,
-  Replay,
+  ActionOutcome,
+  ConsoleReplay,
   ReplayConfig,
 } from '../../../lab/handlers/console/actions.ts';
 import type { RunRecipe } from '../../../lab/handlers/prepare-run.ts';
 
 /** An action in the learner's list. */
-export type Entry = Action & { id: number };
+export type ConsoleEntry = Action & { id: number };
 
 /** A design and a list. The design and each entry are compared by identity. */
 export interface ReplayJob {
   run: RunConfig;
-  entries: readonly Entry[];
+  entries: readonly ConsoleEntry[];
 }
 
-export type EntryOutcome = Outcome & { isSkipped?: true };
+export type EntryOutcome = ActionOutcome & { isSkipped?: true };
 
 export interface ReplayState {
   /** What this is the result of. */
   job?: ReplayJob;
   /** By the ID of the entry. */
   outcomes: ReadonlyMap<number, EntryOutcome>;
-  end?: Replay;
+  end?: ConsoleReplay;
   /** Why nothing could run. */
-  problem?: Outcome['problem'];
+  problem?: ActionOutcome['problem'];
 }
 
 type Failure = HandlerFailure & Pick<EndlessLoop, 'target'> & { action?: number | undefined };
-export type Play = (config: ReplayConfig, signal: AbortSignal) => Promise<Replay | Failure>;
+export type PlayActions = (config: ReplayConfig, signal: AbortSignal) => Promise<ConsoleReplay | Failure>;
 
 /** An entry that has ended the sandbox, and the entries that were waiting behind it. */
 interface Crash {
-  culprit: Entry;
-  problem: Outcome['problem'];
-  skipped: readonly Entry[];
+  culprit: ConsoleEntry;
+  problem: ActionOutcome['problem'];
+  skipped: readonly ConsoleEntry[];
 }
 
 /** How many entries, from the first, have the same results in both jobs. */
@@ -66,14 +66,14 @@ export function recipeUpTo({ job, outcomes }: ReplayState, id: number): RunRecip
 }
 
 export class Replayer {
-  readonly #play: Play;
+  readonly #play: PlayActions;
   readonly #onResult: (state: ReplayState) => void;
   #wanted: ReplayJob | undefined;
   #done: ReplayJob | undefined;
   #running: AbortController | undefined;
   #crashes: Crash[] = [];
 
-  constructor(play: Play, onResult: (state: ReplayState) => void) {
+  constructor(play: PlayActions, onResult: (state: ReplayState) => void) {
     this.#play = play;
     this.#onResult = onResult;
   }
@@ -107,7 +107,7 @@ export class Replayer {
         else this.#finish({ job, outcomes, problem: { text: end.failure, line: end.line } });
         continue;
       }
-      for (const [index, { id }] of actions.entries()) outcomes.set(id, end.outcomes[index] as Outcome);
+      for (const [index, { id }] of actions.entries()) outcomes.set(id, end.outcomes[index] as ActionOutcome);
       this.#finish({ job, outcomes, end });
     }
     this.#running = undefined;
@@ -131,9 +131,9 @@ export class Replayer {
 }
 
 function crashOf(
-  culprit: Entry,
+  culprit: ConsoleEntry,
   { failure, line, target, isMistake }: Failure,
-  entries: readonly Entry[],
+  entries: readonly ConsoleEntry[],
 ): Crash {
   if (isMistake) return { culprit, problem: { text: failure, line }, skipped: [] };
   const subject = 'operation' in culprit ? `\`${culprit.operation}\`` : 'An advance of the clock';

@@ -12,7 +12,7 @@ import { message } from '../handlers/findings.tsx';
 import { ShownRecipe } from '../handlers/shown-run.ts';
 import { DataBrowser } from './data-browser.tsx';
 import { EntryDetails, maxSummaryLength } from './entry-details.tsx';
-import { recipeUpTo, type Entry, type EntryOutcome } from './replayer.ts';
+import { recipeUpTo, type ConsoleEntry, type EntryOutcome } from './replayer.ts';
 import { RequestForm } from './request-form.tsx';
 import { useEntries } from './use-entries.ts';
 import { useReplay } from './use-replay.ts';
@@ -34,7 +34,7 @@ const advances = new Map([
   [86_400_000, '1 day'],
 ]);
 
-function titleOf(entry: Entry): string {
+function titleOf(entry: ConsoleEntry): string {
   return 'operation' in entry ? entry.operation : `Clock +${advances.get(entry.advanceMs)}`;
 }
 
@@ -54,7 +54,7 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
   const { examples = {}, inputTypes = {} } = challenge.handlers ?? {};
   const [entries, setEntries] = useEntries(inputTypes);
   const [openId, setOpenId] = useState<number>();
-  const [beforeReset, setBeforeReset] = useState<readonly Entry[]>();
+  const [beforeReset, setBeforeReset] = useState<readonly ConsoleEntry[]>();
   const lastId = useRef(0);
   const list = useRef<HTMLOListElement>(null);
   const { run, rejection } = useMemo(() => {
@@ -67,9 +67,9 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
   const problem = rejection === undefined ? replay.problem : { text: rejection };
   // What an earlier design did would contradict the message.
   const end = problem ? undefined : replay.end;
-  const outcomeOf = ({ id }: Entry): EntryOutcome | undefined =>
+  const outcomeOf = ({ id }: ConsoleEntry): EntryOutcome | undefined =>
     problem ? undefined : replay.outcomes.get(id);
-  const isOutdated = (entry: Entry): boolean => !problem && replay.outdated.includes(entry);
+  const isOutdated = (entry: ConsoleEntry): boolean => !problem && replay.outdated.includes(entry);
   const isRerunning = entries.some(isOutdated);
   const lastSound = replay.job?.entries.findLast(({ id }) => !replay.outcomes.get(id)?.problem);
   const endRecipe = useMemo(() => recipeUpTo(replay, lastSound?.id ?? 0), [replay.outcomes]);
@@ -84,13 +84,13 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
     setEntries([...entries, { ...action, id: lastId.current }]);
     setOpenId(lastId.current);
   };
-  const setFault = (entry: Entry, fault: CallFault | undefined): void =>
+  const setFault = (entry: ConsoleEntry, fault: CallFault | undefined): void =>
     setEntries(entries.map((each) => (each === entry ? { ...each, fault } : each)));
   const toggleReset = (): void => {
     setEntries(beforeReset ?? []);
     setBeforeReset(entries.length > 0 ? entries : undefined);
   };
-  const remove = (entry: Entry): void => {
+  const remove = (entry: ConsoleEntry): void => {
     setEntries(entries.filter((each) => each !== entry));
     list.current?.focus({ preventScroll: true });
   };

@@ -3,7 +3,7 @@ import { jsonItem, type StoredItem } from '../../../browser/storage/stored-item.
 import { z } from '../../../domain/zod.ts';
 import { maxActions } from '../../../lab/handlers/console/actions.ts';
 import type { InputTypes } from '../../../lab/handlers/console/input-type.ts';
-import type { Entry } from './replayer.ts';
+import type { ConsoleEntry } from './replayer.ts';
 
 const fault = z
   .object({
@@ -21,11 +21,13 @@ const storedSchema = z.array(z.union([request, advance])).max(maxActions);
 const storedList = (): StoredItem<unknown> => jsonItem('tried', location.pathname);
 
 /** The learner's list, which lasts as long as the browser's tab. Restored entries have negative IDs. */
-export function useEntries(inputTypes: InputTypes): [readonly Entry[], (next: readonly Entry[]) => void] {
-  const [entries, setEntries] = useState<readonly Entry[]>([]);
+export function useEntries(
+  inputTypes: InputTypes,
+): [readonly ConsoleEntry[], (next: readonly ConsoleEntry[]) => void] {
+  const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
   useEffect(() => {
     const actions = storedSchema.safeParse(storedList().read()).data ?? [];
-    const restored = actions.map((action, index): Entry => {
+    const restored = actions.map((action, index): ConsoleEntry => {
       const id = index - actions.length;
       return 'operation' in action
         ? { ...action, id, inputType: inputTypes[action.operation] }
@@ -33,7 +35,7 @@ export function useEntries(inputTypes: InputTypes): [readonly Entry[], (next: re
     });
     setEntries(restored);
   }, []);
-  const change = (next: readonly Entry[]): void => {
+  const change = (next: readonly ConsoleEntry[]): void => {
     setEntries(next);
     storedList().write(storedSchema.parse(next));
   };

@@ -2,15 +2,22 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import type { RunConfig } from '../../../lab/engine/measure.ts';
 import { loadSandbox } from '../handlers/run-handlers.ts';
-import { countShared, isSameJob, Replayer, type Entry, type Play, type ReplayState } from './replayer.ts';
+import {
+  countShared,
+  isSameJob,
+  Replayer,
+  type ConsoleEntry,
+  type PlayActions,
+  type ReplayState,
+} from './replayer.ts';
 
 interface ShownReplay extends ReplayState {
   isBusy: boolean;
   /** The entries whose outcomes are from an earlier design or list. */
-  outdated: readonly Entry[];
+  outdated: readonly ConsoleEntry[];
 }
 
-function playInSandbox(onLoadError: (text: string | undefined) => void): Play {
+function playInSandbox(onLoadError: (text: string | undefined) => void): PlayActions {
   return async (config, signal) => {
     const sandbox = await loadWithRetry('The simulation', loadSandbox, onLoadError, signal);
     if (!sandbox) return { failure: 'The simulation could not be loaded.', isFault: true };
@@ -22,7 +29,7 @@ function playInSandbox(onLoadError: (text: string | undefined) => void): Play {
 /** Replays the entries whenever they or the design change. Without `config`, it keeps the last result. */
 export function useReplay(
   config: RunConfig | undefined,
-  entries: readonly Entry[],
+  entries: readonly ConsoleEntry[],
   isActive: boolean,
 ): ShownReplay {
   const designKey = useMemo(() => JSON.stringify(config), [config]);

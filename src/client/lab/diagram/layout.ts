@@ -1,6 +1,6 @@
 import type { Design } from '../../../lab/model/design.ts';
 import { boxSize } from './box-size.ts';
-import { layOutGraph, type Point } from '../../ui/graph-layout.ts';
+import { layOutGraph, type LayoutPoint } from '../../ui/graph-layout.ts';
 
 /** The centres of a design's boxes and the SVG paths of its calls, in px. */
 export interface Layout {
@@ -40,9 +40,12 @@ export function layOut({ parts }: Pick<Design, 'parts'>): Layout {
 }
 
 /** An SVG path with rounded corners, through the midpoints of the segments. */
-function curve(points: readonly Point[]): string {
-  const format = ({ x, y }: Point) => `${String(Math.round(x))} ${String(Math.round(y))}`;
-  const middle = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
+function curve(points: readonly LayoutPoint[]): string {
+  const format = ({ x, y }: LayoutPoint) => `${String(Math.round(x))} ${String(Math.round(y))}`;
+  const middle = (a: LayoutPoint, b: LayoutPoint): LayoutPoint => ({
+    x: (a.x + b.x) / 2,
+    y: (a.y + b.y) / 2,
+  });
   const [first, ...rest] = points;
   const last = rest.at(-1);
   if (!first || !last) return '';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { addComponent } from './add-component.ts';
 import type { DropTarget } from './selection.ts';
-import type { Parts } from './sheet/edit.ts';
+import type { SheetParts } from './sheet/edit.ts';
 import * as wiring from './sheet/wiring.ts';
 
-const shop: Parts = {
+const shop: SheetParts = {
   users: { kind: 'clients', calls: [{ to: 'web' }] },
   web: { kind: 'service', calls: [{ to: 'search' }] },
   search: { kind: 'service' },
@@ -12,7 +12,7 @@ const shop: Parts = {
 const positions = { users: [0, 0], web: [0, 300], search: [400, 300], 'note:1': [200, 0] } as const;
 
 function add(kind: string, target: Partial<DropTarget>, allowedCallers = Object.keys(shop)) {
-  const isAllowed = (wired: Parts): boolean =>
+  const isAllowed = (wired: SheetParts): boolean =>
     wiring.callersOf(wired, 'new').every((caller) => allowedCallers.includes(caller));
   const surroundings = { wiring, positions, isPlacedByHand: true, isAllowed };
   const { parts, layout } = addComponent({ ...shop, new: { kind } }, 'new', target, surroundings);

@@ -1,7 +1,7 @@
 /** How a new component is connected, and where it goes. */
 import { hasRoom, placeBetween } from './canvas/placement.ts';
 import type { DropTarget, Selection } from './selection.ts';
-import { callsOf, type Parts } from './sheet/edit.ts';
+import { callsOf, type SheetParts } from './sheet/edit.ts';
 import type { Position, Positions, Sheet } from './sheet/sheet-link.ts';
 import { callersOf, type attach, type insert } from './sheet/wiring.ts';
 
@@ -10,12 +10,12 @@ interface Surroundings {
   /** The current centres of the components and notes. */
   positions: Positions;
   isPlacedByHand: boolean;
-  isAllowed: (parts: Parts) => boolean;
+  isAllowed: (parts: SheetParts) => boolean;
 }
 
 /** Connects and places `id`, which `parts` has unconnected. A target without a position is the selection. */
 export function addComponent(
-  parts: Parts,
+  parts: SheetParts,
   id: string,
   { position, over }: Partial<DropTarget>,
   surroundings: Surroundings,
@@ -35,17 +35,22 @@ export function addComponent(
 }
 
 function wireTo(
-  parts: Parts,
+  parts: SheetParts,
   id: string,
   over: Selection | undefined,
   wiring: Surroundings['wiring'],
-): Parts {
+): SheetParts {
   if (over?.to === undefined) return wiring.attach(parts, id, over?.id);
   return wiring.insert(parts, id, over.id, over.to);
 }
 
 /** Prefers the nearest service. If the rules allow no connection at all, the component stays unconnected. */
-function attachNearby(parts: Parts, id: string, [x, y]: Position, surroundings: Surroundings): Parts {
+function attachNearby(
+  parts: SheetParts,
+  id: string,
+  [x, y]: Position,
+  surroundings: Surroundings,
+): SheetParts {
   const { wiring, positions, isAllowed } = surroundings;
   const distanceTo = (at: Position): number => Math.hypot(at[0] - x, at[1] - y);
   const nearest = Object.entries(positions)

@@ -7,7 +7,7 @@ import type { Position, Sheet } from './sheet/sheet-link.ts';
 import type * as wiring from './sheet/wiring.ts';
 import type { PaletteItem, Restriction } from './restriction.ts';
 
-export interface Message {
+export interface EditorMessage {
   text: string;
   isRejection?: boolean;
   /** What the change may have broken. Names in it are between backticks. */
@@ -49,8 +49,8 @@ export interface Editing extends Inspection {
   /** The IDs of all selected components and notes. */
   group: readonly string[];
   /** What the last change did, or why it was rejected. */
-  message: Message | undefined;
-  announce: (message: Message | undefined) => void;
+  message: EditorMessage | undefined;
+  announce: (message: EditorMessage | undefined) => void;
   select: (selection: Selection | undefined) => void;
   selectGroup: (ids: readonly string[]) => void;
   /** Says why nothing was changed. */

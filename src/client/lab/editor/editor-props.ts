@@ -4,8 +4,8 @@ import type { Component } from '../../../lab/model/components.ts';
 import type { Sheet } from './sheet/sheet-link.ts';
 import type { CodeSupport, Editing } from './editing.ts';
 import type { Restriction } from './restriction.ts';
-import type { Summary } from './status-bar.tsx';
-import type { History } from './use-history.ts';
+import type { StatusSummary } from './status-bar.tsx';
+import type { UndoActions } from './use-history.ts';
 import type { Panes } from './use-panes.ts';
 
 /** The run whose result the editor shows. */
@@ -17,7 +17,7 @@ export interface ShownRun {
   /** The IDs of the components that a fault hit in the failure. */
   victims?: readonly string[] | undefined;
   /** For the status bar. The summary opens the tab `results`. */
-  summary: Summary | undefined;
+  summary: StatusSummary | undefined;
   cost: string | undefined;
   /** By default, a cost has two significant digits, like every measurement. */
   formatCost?: (dollars: number) => string;
@@ -45,7 +45,7 @@ export interface DesignEditorProps {
   /** Every change of `sheet` can be undone, until this key changes. */
   historyKey?: string;
   /** Replaces the editor's own history, if the host has more to undo than `sheet`. */
-  history?: History;
+  history?: UndoActions;
   /** The stored design has not been read yet, so an edit would be lost. */
   isLoading?: boolean;
   /** Applies settings that the sheet does not hold, for display and validation. Must not throw. */

@@ -5,7 +5,7 @@ import type { Editing } from './editing.ts';
 import { listTitles } from './group-edits.ts';
 
 /** The state of a design in a few words. The results have the details. */
-export interface Summary {
+export interface StatusSummary {
   text: string;
   state: 'passed' | 'failed' | 'running';
 }
@@ -14,7 +14,7 @@ interface StatusBarProps {
   editing: Editing;
   /** Shown until there is a message. */
   hint: string | undefined;
-  summary: Summary | undefined;
+  summary: StatusSummary | undefined;
   cost: string | undefined;
   onSummary: () => void;
   notices: ComponentChildren;

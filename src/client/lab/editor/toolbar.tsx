@@ -5,13 +5,13 @@ import type { DiagramPaper } from './canvas/diagram-paper.ts';
 import { IconButton, Menu } from './controls.tsx';
 import type { Editing } from './editing.ts';
 import type { DesignEditorProps } from './editor-props.ts';
-import { useUndoKeys, type History } from './use-history.ts';
+import { useUndoKeys, type UndoActions } from './use-history.ts';
 
 interface ToolbarProps extends Pick<
   DesignEditorProps,
   'sheet' | 'onChange' | 'heading' | 'menu' | 'helpUrl' | 'actions'
 > {
-  history: History;
+  history: UndoActions;
   editing: Editing;
   paper: DiagramPaper | undefined;
   showsDiagram: boolean;

@@ -10,7 +10,7 @@ import { inspectSheet, problemOf } from './sheet/inspect.ts';
 import { isNote, noteLimits } from './sheet/notes.ts';
 import type { Position, Positions, Sheet } from './sheet/sheet-link.ts';
 import * as usualWiring from './sheet/wiring.ts';
-import type { Message, Editing } from './editing.ts';
+import type { EditorMessage, Editing } from './editing.ts';
 
 interface View {
   /** The current centres of the components and notes. */
@@ -125,7 +125,7 @@ const rejectionMs = 12_000;
 
 /** A rejection says nothing about the design as it is, so it goes when the learner moves on, or after a while. */
 function useMessage(): Pick<Editing, 'message' | 'announce'> {
-  const [message, announce] = useState<Message>();
+  const [message, announce] = useState<EditorMessage>();
   useLayoutEffect(() => {
     if (!message?.isRejection) return undefined;
     const dismiss = (): void => announce((current) => (current === message ? undefined : current));

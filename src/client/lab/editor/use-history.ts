@@ -2,22 +2,22 @@ import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { createUndoHistory } from './undo-history.ts';
 
 /** Each is undefined if there is nothing to undo or redo. */
-export interface History {
+export interface UndoActions {
   undo: (() => void) | undefined;
   redo: (() => void) | undefined;
 }
 
 /** Records every change of a JSON value, from any source. A new `key` starts an empty history. */
-export function useHistory<T>(value: T, key: string, restore: (value: T) => void): History {
+export function useHistory<T>(value: T, key: string, restore: (value: T) => void): UndoActions {
   const history = useMemo(() => createUndoHistory({ value }), [key]);
   history.record({ value });
-  const actionFor = (direction: keyof History): History['undo'] =>
+  const actionFor = (direction: keyof UndoActions): UndoActions['undo'] =>
     history.has(direction) ? () => restore(history.step(direction).value) : undefined;
   return { undo: actionFor('undo'), redo: actionFor('redo') };
 }
 
 /** Text fields keep their own undo. */
-export function useUndoKeys({ undo, redo }: History): void {
+export function useUndoKeys({ undo, redo }: UndoActions): void {
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       const key = event.key.toLowerCase();

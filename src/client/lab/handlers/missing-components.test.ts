@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkSources, type VirtualFile } from '../../../checks/kata/rules/typecheck.ts';
+import { checkSources, type CompilerFile } from '../../../checks/kata/rules/typecheck.ts';
 import { toPosixPath } from '../../../domain/text.ts';
 import { loadChallenge, loadChallenges } from '../../../loaders/challenges/challenges.ts';
 import { designTypesFile, handlerTypes } from '../../../lab/challenge/handler-types.ts';
@@ -81,7 +81,7 @@ const cases: [string, string, string | undefined][] = [
 ];
 
 // The messages are the compiler's own, about the types that the editor generates.
-const sources = new Map<string, VirtualFile>();
+const sources = new Map<string, CompilerFile>();
 for (const [index, [design, handler]] of cases.entries()) {
   const files = {
     'api.ts': challenge.handlers?.api ?? '',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkSources, type VirtualFile } from '../../../checks/kata/rules/typecheck.ts';
+import { checkSources, type CompilerFile } from '../../../checks/kata/rules/typecheck.ts';
 import { toPosixPath } from '../../../domain/text.ts';
 import { designTypesFile, handlerTypes } from '../../../lab/challenge/handler-types.ts';
 import type { Parts } from '../../../lab/challenge/schema.ts';
@@ -32,7 +32,7 @@ const cases: [Parts, string, string | undefined][] = [
   [{}, view('const own: { queue: number } = {}'), undefined],
 ];
 
-const sources = new Map<string, VirtualFile>();
+const sources = new Map<string, CompilerFile>();
 for (const [index, [added, handlers]] of cases.entries()) {
   const files = {
     'api.ts': challenge.handlers?.api ?? '',

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { countStages } from '../../../domain/course/challenge.ts';
 import { Button } from '../../../figures/parts/button.tsx';
-import type { Stage } from '../../../lab/challenge/schema.ts';
+import type { ChallengeStage } from '../../../lab/challenge/schema.ts';
 import { markEstimates } from '../../../lab/interview/assessment.ts';
 import { currentStage, enterPhase, phaseOf, phases, type Attempt } from '../../../lab/interview/attempt.ts';
 import { ChallengeWorkspace } from '../challenge/challenge-workspace.tsx';
@@ -98,7 +98,7 @@ export function Questions({ page, interview, attempt, children }: QuestionsProps
 }
 
 /** How the learner came to the current question, or which earlier one their design fails. */
-function Progress({ attempt, stages }: { attempt: Attempt; stages: readonly Stage[] }) {
+function Progress({ attempt, stages }: { attempt: Attempt; stages: readonly ChallengeStage[] }) {
   const index = currentStage(attempt);
   if (index === 0) return null;
   const previous = stages[index - 1]?.title;

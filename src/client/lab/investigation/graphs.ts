@@ -5,18 +5,18 @@ import type { SimulationResult } from '../../../lab/model/result.ts';
 import type { ComponentTelemetry, RequestCounts } from '../../../lab/model/telemetry.ts';
 
 /** A value for each interval. It is undefined where there was nothing to measure. */
-export type Series = (number | undefined)[];
+export type GraphSeries = (number | undefined)[];
 
 export interface Graph {
   title: string;
   unit: 'rate' | 'ms' | 'share' | 'count';
   /** One or two, by name. */
-  lines: Record<string, Series>;
+  lines: Record<string, GraphSeries>;
 }
 
 const graph = (title: string, unit: Graph['unit'], lines: Graph['lines']): Graph => ({ title, unit, lines });
 
-function perSecond({ seconds }: SimulationResult, counts: Series): Series {
+function perSecond({ seconds }: SimulationResult, counts: GraphSeries): GraphSeries {
   return counts.map((count = 0) => (count * counts.length) / seconds);
 }
 
@@ -61,8 +61,8 @@ export function componentGraphs(result: SimulationResult, id: string, component:
   const intervals = telemetry.flatMap(({ parts }) => parts[id] ?? []);
   if (kind === 'clients') return clientGraphs(result, intervals);
 
-  const values = (metric: Metric): Series => intervals.map((interval) => interval[metric]);
-  const rates = (metric: Metric): Series => perSecond(result, values(metric));
+  const values = (metric: Metric): GraphSeries => intervals.map((interval) => interval[metric]);
+  const rates = (metric: Metric): GraphSeries => perSecond(result, values(metric));
   const graphs = [
     graph('Requests', 'rate', { received: rates('requests') }),
     graph('Failures', 'rate', { errors: rates('errors'), timeouts: rates('timeouts') }),

@@ -17,7 +17,7 @@ import type { InvestigationProps } from '../challenge/page-data.ts';
 import { unsealScenarios } from '../challenge/use-submission.ts';
 import './investigation.css';
 
-export interface Evidence {
+export interface IncidentEvidence {
   scenario: Scenario;
   design: Design;
   result: Measurement;
@@ -25,14 +25,14 @@ export interface Evidence {
 
 interface InvestigationPageProps extends InvestigationProps {
   loadSimulator: () => Promise<Simulate<Measurement>>;
-  children: (evidence: Evidence) => ComponentChildren;
+  children: (evidence: IncidentEvidence) => ComponentChildren;
 }
 
 /** The introduction, and beside it the learner's task, once the starting design has run. */
 export function InvestigationPage(props: InvestigationPageProps) {
   const { page, intro, isAnswered, onAnswer, onRepair, loadSimulator, children } = props;
   const { challenge } = page;
-  const [evidence, setEvidence] = useState<Evidence>();
+  const [evidence, setEvidence] = useState<IncidentEvidence>();
   const [status, setStatus] = useState('Running the system…');
   const isStorageOpen = onAnswer !== undefined;
   useEffect(() => {

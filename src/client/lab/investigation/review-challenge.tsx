@@ -5,7 +5,7 @@ import { duration } from '../../../lab/challenge/describe.ts';
 import { refutePrediction } from '../../../lab/challenge/investigation.ts';
 import { faultRules } from '../../../lab/handlers/search/faults.ts';
 import type { FaultKind } from '../../../lab/handlers/workload.ts';
-import type { HandlerStory, Move, StoryStep, Survey } from '../../../lab/model/handler-findings.ts';
+import type { HandlerStory, FaultMove, StoryStep, Survey } from '../../../lab/model/handler-findings.ts';
 import { ChallengeEditor, type ChallengeEditorProps } from '../challenge/challenge-editor.tsx';
 import type { InvestigationProps } from '../challenge/page-data.ts';
 import { kit } from '../handlers/kit.ts';
@@ -46,11 +46,12 @@ function PredictionForm(props: PredictionFormProps) {
   const { page, survey, pauseMs, onAnswer, onRepair } = props;
   const { story, moves } = survey;
   const invariants = page.challenge.handlers?.invariants ?? {};
-  const movesAt = (step: StoryStep | undefined): Move[] => moves.filter(({ call }) => call === step?.call);
+  const movesAt = (step: StoryStep | undefined): FaultMove[] =>
+    moves.filter(({ call }) => call === step?.call);
   const [position, setPosition] = useState(() => story.steps.findIndex((step) => movesAt(step).length > 0));
   const [fault, setFault] = useState<string>();
   const [invariant, setInvariant] = useState<string>();
-  const [played, setPlayed] = useState<{ move: Move; refutation: string | undefined }>();
+  const [played, setPlayed] = useState<{ move: FaultMove; refutation: string | undefined }>();
   const offered = movesAt(story.steps[position]);
 
   const callPicker = useRef<HTMLSelectElement>(null);

@@ -4,7 +4,7 @@ import { Plot, type Mark, type Point } from '../../../figures/parts/plot.tsx';
 import { exact, percent, rounded } from '../../../figures/parts/quantity.ts';
 import { Scrubber } from '../../../figures/parts/scrubber.tsx';
 import { formatMs } from '../results/labels.ts';
-import type { Graph, Series } from './graphs.ts';
+import type { Graph, GraphSeries } from './graphs.ts';
 
 /** The time axis and the cursor that all graphs share. Positions are indices of intervals. */
 export interface TimeCursor {
@@ -122,7 +122,7 @@ function GraphPlot({ graph, cursor }: Omit<TimeGraphProps, 'subject'>) {
   );
 }
 
-const peakOf = (series: Series): number => Math.max(...series.map((value) => value ?? 0));
+const peakOf = (series: GraphSeries): number => Math.max(...series.map((value) => value ?? 0));
 
 /** The vertical axis: from zero to the first tick at or above the peak. Shares always have the same scale. */
 function valueAxis({ unit, lines }: Graph): Axis {
@@ -137,7 +137,7 @@ function valueAxis({ unit, lines }: Graph): Axis {
 }
 
 /** Lines that hold each value for its interval, with gaps where there is none. A slope would show a change too early. */
-function stepsOf(series: Series, intervalSeconds: number): Point[][] {
+function stepsOf(series: GraphSeries, intervalSeconds: number): Point[][] {
   const lines: Point[][] = [[]];
   for (const [index, value] of series.entries()) {
     if (value === undefined) lines.push([]);

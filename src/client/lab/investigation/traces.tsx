@@ -1,6 +1,6 @@
 import { plural } from '../../../domain/text.ts';
 import type { Design } from '../../../lab/model/design.ts';
-import type { Span, TraceSample } from '../../../lab/model/telemetry.ts';
+import type { TelemetrySpan, TraceSample } from '../../../lab/model/telemetry.ts';
 import { formatMs, titleOf } from '../results/labels.ts';
 
 /** A wide fan-out would otherwise fill the page. */
@@ -27,16 +27,16 @@ export function Traces({ design, samples }: { design: Design; samples: readonly 
 }
 
 interface Row {
-  span: Span;
-  caller: Span | undefined;
+  span: TelemetrySpan;
+  caller: TelemetrySpan | undefined;
   depth: number;
 }
 
-function rowsOf(span: Span, caller?: Span, depth = 0): Row[] {
+function rowsOf(span: TelemetrySpan, caller?: TelemetrySpan, depth = 0): Row[] {
   return [{ span, caller, depth }, ...span.children.flatMap((child) => rowsOf(child, span, depth + 1))];
 }
 
-function Trace({ design, title, root }: { design: Design; title: string; root: Span }) {
+function Trace({ design, title, root }: { design: Design; title: string; root: TelemetrySpan }) {
   const allRows = rowsOf(root);
   const rows = allRows.slice(0, maxRows);
   const totalMs = Math.max(...rows.map(({ span }) => span.endMs)) - root.startMs;

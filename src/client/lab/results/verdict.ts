@@ -1,6 +1,6 @@
 import { exact, rounded } from '../../../figures/parts/quantity.ts';
 import type { Design } from '../../../lab/model/design.ts';
-import type { Violation } from '../../../lab/model/findings.ts';
+import type { ObjectiveViolation } from '../../../lab/model/findings.ts';
 import type { SimulationResult } from '../../../lab/model/result.ts';
 import { ratePerSecond } from '../../../lab/model/run-length.ts';
 import { saturatedUtilisation, symptomsOf } from '../../../lab/model/analysis/objective.ts';
@@ -13,12 +13,12 @@ export const outcomes = {
   degrades: 'Errors or delays',
   corrupts: 'Lost or duplicate writes',
 } as const;
-export type Outcome = keyof typeof outcomes;
+export type GuessedOutcome = keyof typeof outcomes;
 
 /** The reader's prediction: the bottleneck, the outcome of an incident, or `none` if they made none. */
-export type Guess = { part: string } | { outcome: Outcome } | 'none';
+export type Guess = { part: string } | { outcome: GuessedOutcome } | 'none';
 
-export function outcomeOf({ met, violations }: Measurement): Outcome {
+export function outcomeOf({ met, violations }: Measurement): GuessedOutcome {
   if (met) return 'copes';
   return violations.some(({ rule }) => rule === 'lost' || rule === 'duplicates') ? 'corrupts' : 'degrades';
 }
@@ -42,7 +42,7 @@ export function withKnownBottleneck(
 }
 
 /** The rules about data. A design can break them with capacity to spare. */
-const dataRules: readonly Violation['rule'][] = [
+const dataRules: readonly ObjectiveViolation['rule'][] = [
   'lost',
   'deadLetters',
   'duplicates',
@@ -95,7 +95,7 @@ export function tellingMoment({ moments, violations: [first] }: SimulationResult
   const scores = moments.map(({ lost, duplicates, deadLetters, stale, queue, sent, good, p99Ms }) => {
     const backlog = queue[part];
     const failed = sent - good;
-    const byRule: Partial<Record<Violation['rule'], number>> = {
+    const byRule: Partial<Record<ObjectiveViolation['rule'], number>> = {
       ...{ lost, duplicates, deadLetters, staleMs: stale, ownStale: stale, backlog, queuedMs: backlog },
       ...{ p99Ms, faultP99Ms: p99Ms },
     };

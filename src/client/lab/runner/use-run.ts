@@ -10,7 +10,7 @@ import { createWorkerRunner, loadWorker, notLoaded } from './worker-runner.ts';
 import type { Measurement, RunConfig } from '../../../lab/engine/figure-api.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 
-export interface RunState<First = Measurement> {
+export interface MeasurementState<First = Measurement> {
   /** The current run's measurement, or the previous one while the current run is pending or has failed. */
   measured: Measurement | First;
   busy: boolean;
@@ -32,7 +32,7 @@ interface RunInput extends Omit<RunConfig, 'own'> {
 export function useRun<First extends Measurement | undefined>(
   { own, prices, paused = false, ...rest }: RunInput,
   first: First,
-): RunState<First> {
+): MeasurementState<First> {
   const run: RunConfig = {
     ...rest,
     own: own.running.map(({ slug, title, gives }) => ({ slug, title, gives })),

@@ -4,7 +4,7 @@ import { queryRequired } from '../query-required.ts';
 import { CardFace } from './card-face.ts';
 import { loadCard, loadDeck } from './load.ts';
 import { chosenLessons, dueToday, type Deck, type DailyQueue } from './queue.ts';
-import { reviewOf, saveReview, type Review } from '../../../browser/storage/progress/reviews.ts';
+import { reviewOf, saveReview, type CardReview } from '../../../browser/storage/progress/reviews.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
 import { formatWarmUp, stepAfterWarmUp, warmUpCards } from './warm-up.ts';
 import { formatDay, formatInterval } from './format.ts';
@@ -14,7 +14,7 @@ import { progressStorage } from '../../../browser/storage/progress/progress-stor
 interface GivenRating {
   card: string;
   rating: CardRating;
-  before: Review | undefined;
+  before: CardReview | undefined;
 }
 
 const textInputs = 'input, textarea, select, [contenteditable]';
@@ -28,7 +28,7 @@ class CardSession extends HTMLElement {
   #deck: Deck = { cards: {}, questions: {} };
   #ratings: GivenRating[] = [];
   #currentCard = '';
-  #previews: Record<CardRating, Review> | undefined;
+  #previews: Record<CardRating, CardReview> | undefined;
   #face: CardFace | undefined;
   #loading: AbortController | undefined;
   /** Defined if this session is a warm-up. */

@@ -1,6 +1,6 @@
 import { isMarkedUnread, readDateOf } from '../../../browser/storage/progress/read-marks.ts';
 import { mistakeOn, type Mistake } from '../../../browser/storage/progress/mistakes.ts';
-import { reviewOf, type Review } from '../../../browser/storage/progress/reviews.ts';
+import { reviewOf, type CardReview } from '../../../browser/storage/progress/reviews.ts';
 import type { ItemStorage } from '../../../browser/storage/course-storage.ts';
 
 /** Card IDs by lesson. */
@@ -60,7 +60,7 @@ export function dueToday(deck: Deck, storage: ItemStorage, now: Date, chosen?: s
   };
 }
 
-function isAwaitingReview(mistake: Mistake, review: Review | undefined, now: Date): boolean {
+function isAwaitingReview(mistake: Mistake, review: CardReview | undefined, now: Date): boolean {
   if (!mistake.isOpen) return false;
   if (!review) return true;
   // No rating could follow a mistake that a wrong clock has dated in the future.

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { formatInterval } from './format.ts';
 import { previewRatings, ratings, type CardRating } from './schedule.ts';
-import type { Review } from '../../../browser/storage/progress/reviews.ts';
+import type { CardReview } from '../../../browser/storage/progress/reviews.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -14,7 +14,7 @@ beforeEach(() => {
 
 /** The intervals in days for a card that gets these ratings, each when it is due. */
 function intervals(...given: CardRating[]): number[] {
-  let review: Review | undefined;
+  let review: CardReview | undefined;
   return given.map((rating) => {
     const now = new Date(review?.due ?? start);
     review = previewRatings(review, now)[rating];
@@ -23,7 +23,7 @@ function intervals(...given: CardRating[]): number[] {
 }
 
 test('a better rating never brings a card back earlier', () => {
-  let review: Review | undefined;
+  let review: CardReview | undefined;
   for (let round = 0; round < 6; round += 1) {
     const now = new Date(review?.due ?? start);
     const after = previewRatings(review, now);

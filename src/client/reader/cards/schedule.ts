@@ -1,5 +1,5 @@
 import { createEmptyCard, fsrs, Rating, StrategyMode, type Card as FsrsCard, type Grade } from 'ts-fsrs';
-import type { Review } from '../../../browser/storage/progress/reviews.ts';
+import type { CardReview } from '../../../browser/storage/progress/reviews.ts';
 import { startOfDay } from './queue.ts';
 
 /** From worst to best. */
@@ -19,10 +19,10 @@ const grades: Record<CardRating, Grade> = {
 };
 
 /** The review that each rating would produce at `now`. `review` is undefined for a new card. */
-export function previewRatings(review: Review | undefined, now: Date): Record<CardRating, Review> {
+export function previewRatings(review: CardReview | undefined, now: Date): Record<CardRating, CardReview> {
   const preview = scheduler.repeat(review ? toFsrsCard(review, now) : createEmptyCard(now), now);
   const first = review?.first ?? now.getTime();
-  const after = (rating: CardRating): Review => toReview(preview[grades[rating]].card, first, now);
+  const after = (rating: CardRating): CardReview => toReview(preview[grades[rating]].card, first, now);
   return { again: after('again'), hard: after('hard'), good: after('good'), easy: after('easy') };
 }
 
@@ -43,7 +43,7 @@ function dueTime({ due, scheduled_days: days }: FsrsCard, now: Date): number {
   return new Date(now).setDate(now.getDate() + days);
 }
 
-const toFsrsCard = ({ last, due, interval, phase, step, ...rest }: Review, now: Date): FsrsCard => ({
+const toFsrsCard = ({ last, due, interval, phase, step, ...rest }: CardReview, now: Date): FsrsCard => ({
   ...rest,
   due: new Date(due),
   last_review: lastReviewForFsrs(last, now),
@@ -53,7 +53,7 @@ const toFsrsCard = ({ last, due, interval, phase, step, ...rest }: Review, now: 
   elapsed_days: 0, // FSRS recomputes it from `last_review`.
 });
 
-const toReview = (card: FsrsCard, first: number, now: Date): Review => ({
+const toReview = (card: FsrsCard, first: number, now: Date): CardReview => ({
   first,
   last: now.getTime(),
   due: dueTime(card, now),

@@ -7,7 +7,7 @@ import { resultsHtml } from '../../../grading/sql/results-html.ts';
 import { fetchFile } from '../../../browser/loading/fetch-file.ts';
 import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 
-interface Outcome {
+interface CellOutcome {
   state: string;
   html?: string;
   errors?: SqlError[];
@@ -17,7 +17,7 @@ interface Outcome {
 type Result = Exclude<SqlEvent, { type: 'ready' }>;
 
 /** A Worker with PostgreSQL. `run` resolves to a failure if the Worker ends first. */
-interface Session {
+interface PostgresSession {
   run(job: SqlJob): Promise<Result>;
   stop(reason: string): void;
 }
@@ -30,7 +30,7 @@ export const stoppedState = navigator.vendor.startsWith('Apple')
   : 'Stopped. The next run starts from the lesson’s data.';
 
 /** PostgreSQL takes hundreds of megabytes, so a page has one Worker, and its cells take turns. */
-let session: Session | undefined;
+let session: PostgresSession | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 let runtime: WorkerRuntime | undefined;
 let download: Promise<Uint8Array> | undefined;
@@ -44,7 +44,7 @@ export function runCell(
   text: string,
   showState: (state: string) => void,
   signal: AbortSignal,
-): Promise<Outcome | undefined> {
+): Promise<CellOutcome | undefined> {
   const aborted = new Promise<undefined>((end) => signal.addEventListener('abort', () => end(undefined)));
   const previous = queue;
   showState('Waiting for another cell…');
@@ -55,7 +55,7 @@ export function runCell(
 
 async function takeTurn(
   ...[cell, text, showState, signal]: Parameters<typeof runCell>
-): Promise<Outcome | undefined> {
+): Promise<CellOutcome | undefined> {
   const data = JSON.parse(cell.dataset.sql ?? '') as CellData;
   if (!download) showState(`Downloading PostgreSQL (${String(data.megabytes)} MB)…`);
   const archive = await loadWithRetry('PostgreSQL', () => loadArchive(data, showState), showState, signal);
@@ -118,13 +118,13 @@ function loadArchive(
 }
 
 /** The sandbox's runtime carries any messages, so the casts replace its types for a kata's server with ours. */
-function startSession(engineUrl: string, archive: Uint8Array): Session {
+function startSession(engineUrl: string, archive: Uint8Array): PostgresSession {
   runtime ??= createWorkerRuntime({ sandboxUrl: gradingUrls.sandboxUrl, engineUrl });
   const controller = new AbortController();
   let onReady: (send: (job: SqlJob) => void) => void;
   let onResult: ((result: Result) => void) | undefined;
   const ready = new Promise<(job: SqlJob) => void>((resolve) => (onReady = resolve));
-  const started: Session = {
+  const started: PostgresSession = {
     run: (job) =>
       new Promise((resolve) => {
         onResult = resolve;

@@ -1,24 +1,24 @@
-import type { Point } from '../../ui/graph-layout.ts';
-import { sizes, type Place, type Row } from './boxes.ts';
+import type { LayoutPoint } from '../../ui/graph-layout.ts';
+import { sizes, type BoxBounds, type BoxRow } from './boxes.ts';
 import { pointsBack } from './links.ts';
 
 /** A linked object as it is drawn at one step. */
-export interface Box extends Place {
+export interface Box extends BoxBounds {
   ref: number;
-  rows: readonly Row[];
+  rows: readonly BoxRow[];
 }
 
-export interface Arrow {
+export interface ReferenceArrow {
   from: number;
-  row: Row;
-  points: Point[];
+  row: BoxRow;
+  points: LayoutPoint[];
 }
 
 /** The distance between parallel arrows, in px. */
 const spacing = 6;
 
 /** The vertical centre of a row, below the box's title. */
-export const rowCentre = (box: Place, index: number): number => box.y + (index + 1.5) * sizes.row;
+export const rowCentre = (box: BoxBounds, index: number): number => box.y + (index + 1.5) * sizes.row;
 
 /** All arrows of a field leave on the same side, so that none covers another and an odd one stands out. */
 function leavesRight(field: string, boxes: readonly Box[]): boolean {
@@ -33,8 +33,8 @@ function leavesRight(field: string, boxes: readonly Box[]): boolean {
 }
 
 /** Routes an arrow from each field to its target. It is straight between neighbours, and otherwise passes below the boxes. */
-export function routeArrows(boxes: readonly Box[]): Arrow[] {
-  const arrows: Arrow[] = [];
+export function routeArrows(boxes: readonly Box[]): ReferenceArrow[] {
+  const arrows: ReferenceArrow[] = [];
   let detours = 0;
   for (const from of boxes) {
     from.rows.forEach((row, index) => {
@@ -54,7 +54,13 @@ export function routeArrows(boxes: readonly Box[]): Arrow[] {
 }
 
 /** Leaves sideways, runs along a lane of its own, and enters the target from below. */
-function detour(start: Point, direction: 1 | -1, to: Place, boxes: readonly Place[], lane: number): Point[] {
+function detour(
+  start: LayoutPoint,
+  direction: 1 | -1,
+  to: BoxBounds,
+  boxes: readonly BoxBounds[],
+  lane: number,
+): LayoutPoint[] {
   const offset = spacing * (2 + (lane % 3));
   const exitX = start.x + direction * offset;
   const side = exitX > to.x ? 1 : -1;

@@ -1,9 +1,9 @@
 /** Finds the variables that have changed between two moments. */
-import type { Entry, Frame, Step } from '../../../domain/steps/recording.ts';
+import type { Entry, Frame, RecordedStep } from '../../../domain/steps/recording.ts';
 import type { Probe } from './causes.ts';
 import { absent, describeValues, haveSameValue, probed, type Finding } from './differences.ts';
 import { isReceiver, keyText } from './heap.ts';
-import { momentAt, type Moment } from './run.ts';
+import { momentAt, type ProgramMoment } from './run.ts';
 import { declarationOf } from './scopes.ts';
 
 /** Tells a variable from all others, including those of the same name in another block, closure or invocation. */
@@ -13,12 +13,13 @@ function variableId(frame: Frame, variable: Entry): string {
   return `${holder} ${offset} ${keyText(variable[0])}`;
 }
 
-const runningFrames = ({ stack }: Step): Frame[] => stack.filter(({ isAsyncCaller }) => !isAsyncCaller);
+const runningFrames = ({ stack }: RecordedStep): Frame[] =>
+  stack.filter(({ isAsyncCaller }) => !isAsyncCaller);
 
-const variableIndexes = new WeakMap<Step, ReadonlyMap<string, Entry>>();
+const variableIndexes = new WeakMap<RecordedStep, ReadonlyMap<string, Entry>>();
 
 /** The variables of the running functions, by their ID. */
-function variablesAt(step: Step): ReadonlyMap<string, Entry> {
+function variablesAt(step: RecordedStep): ReadonlyMap<string, Entry> {
   const known = variableIndexes.get(step);
   if (known) return known;
   const variables = new Map<string, Entry>();
@@ -40,7 +41,7 @@ function isDeclaredSince(before: Frame, after: Frame, variable: Entry): boolean 
 }
 
 /** The changes of the current function's variables, and of the outer ones that the earlier function shows. */
-export function variableChanges(earlier: Moment, now: Moment): Finding[] {
+export function variableChanges(earlier: ProgramMoment, now: ProgramMoment): Finding[] {
   const { run, frame } = now;
   const steps = run.steps.slice(earlier.position, now.position + 1);
   const own = new Map(frame.variables.map((variable) => [variableId(frame, variable), variable]));
@@ -76,7 +77,7 @@ export function variableChanges(earlier: Moment, now: Moment): Finding[] {
 }
 
 /** The changes of the environment's plain values, such as the clock. */
-export function environmentChanges(earlier: Moment, { run, step }: Moment): Finding[] {
+export function environmentChanges(earlier: ProgramMoment, { run, step }: ProgramMoment): Finding[] {
   const node = run.calls[step.call]?.node;
   return (step.environment ?? []).flatMap((entry): Finding[] => {
     const [name, after] = entry;

@@ -1,6 +1,6 @@
 import type { Frame } from '../../../domain/steps/recording.ts';
-import type { Actor } from './causes.ts';
-import { stepsOfCall, type Moment } from './run.ts';
+import type { StepActor } from './causes.ts';
+import { stepsOfCall, type ProgramMoment } from './run.ts';
 
 /** The earlier step that a moment is compared with, and its *subject*: the line or call that began there. */
 export interface Baseline {
@@ -8,7 +8,7 @@ export interface Baseline {
   /** As in `line 12`. */
   subject: string | undefined;
   /** Whether some running code is the subject, or was called by it. */
-  includes: (actor: Actor) => boolean;
+  includes: (actor: StepActor) => boolean;
   /** Set if the subject is a line. */
   frame?: Frame;
   /** Set if the subject is a call that has later steps, as after an `await`. */
@@ -21,7 +21,7 @@ const withoutSubject = (position: number): Baseline => ({
   includes: () => false,
 });
 
-function previousCallOf({ run, step, position }: Moment): Baseline {
+function previousCallOf({ run, step, position }: ProgramMoment): Baseline {
   const node = run.calls[step.call]?.node;
   const previous = run.calls.slice(0, step.call).findLastIndex((call) => call.node === node);
   const start = run.callSteps[previous]?.[0];
@@ -33,13 +33,13 @@ function previousCallOf({ run, step, position }: Moment): Baseline {
 
 function lineOf(frame: Frame, position: number, shownFile: string): Baseline {
   const file = frame.file === shownFile ? '' : ` of ${frame.file}`;
-  const includes = ({ stack }: Actor): boolean =>
+  const includes = ({ stack }: StepActor): boolean =>
     stack.some(({ id, line }) => id === frame.id && line === frame.line);
   return { position, subject: `line ${frame.line}${file}`, includes, frame };
 }
 
 /** The function's previous line or, between calls, the start of a call. The first call's start is its own baseline. */
-export function baselineOf(now: Moment): Baseline {
+export function baselineOf(now: ProgramMoment): Baseline {
   const { run, step, frame, position } = now;
   const own = stepsOfCall(now);
   const start = own[0] ?? position;

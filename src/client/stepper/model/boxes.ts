@@ -1,10 +1,10 @@
 import type { Entry } from '../../../domain/steps/recording.ts';
 import { truncate } from '../../../domain/text.ts';
-import { layOutGraph, type Point, type Size } from '../../ui/graph-layout.ts';
+import { layOutGraph, type LayoutPoint, type Size } from '../../ui/graph-layout.ts';
 import { isReceiver, keyText, pathTo, refOf, refsIn } from './heap.ts';
 import { pointsBack } from './links.ts';
 import { preview } from './preview.ts';
-import { momentAt, stepsOfCall, type Moment } from './run.ts';
+import { momentAt, stepsOfCall, type ProgramMoment } from './run.ts';
 
 /** Dimensions of the diagram, in px. `tags` is the room above a box for the variables that point at it. */
 export const sizes = { row: 18, character: 7.3, padding: 6, gap: 44, tags: 40 };
@@ -18,7 +18,7 @@ const maxRowLength = 24;
 const windowSteps = 20;
 
 /** A field in a box. */
-export interface Row {
+export interface BoxRow {
   field: string;
   text: string;
   /** The linked object that it points at. */
@@ -27,12 +27,12 @@ export interface Row {
 }
 
 /** The top left corner and the size of a box. */
-export type Place = Point & Size;
+export type BoxBounds = LayoutPoint & Size;
 
 /** A linked object's fields. A collection of links, such as a tree's children, gets a row for each. */
-export function rowsOf(moment: Moment, ref: number): Row[] {
+export function rowsOf(moment: ProgramMoment, ref: number): BoxRow[] {
   const { heap, run } = moment;
-  const rowOf = (field: string, entry: Entry): Row => {
+  const rowOf = (field: string, entry: Entry): BoxRow => {
     const target = refsIn([entry]).find((each) => run.labels.has(each));
     const value =
       target === undefined ? preview(moment, entry[1], maxRowLength).text : run.labels.get(target);
@@ -50,7 +50,7 @@ export function rowsOf(moment: Moment, ref: number): Row[] {
 }
 
 /** The running function's variables, and the fields of unlinked objects near them, that point at each linked object. */
-export function pointersAt({ run, step, frame, heap }: Moment): Map<number, string[]> {
+export function pointersAt({ run, step, frame, heap }: ProgramMoment): Map<number, string[]> {
   const receivers = refsIn(step.stack.flatMap(({ variables }) => variables.filter(isReceiver)));
   const parts = receivers.flatMap((ref) => refsIn(heap(ref)?.entries ?? []));
   const owners = [...new Set([...receivers, ...parts])].filter(
@@ -66,11 +66,11 @@ export function pointersAt({ run, step, frame, heap }: Moment): Map<number, stri
   return pointers;
 }
 
-export const linkedObjectsAt = ({ run, paths }: Moment): number[] =>
+export const linkedObjectsAt = ({ run, paths }: ProgramMoment): number[] =>
   [...paths.keys()].filter((ref) => run.labels.has(ref));
 
 /** The positions that share the moment's layout: its call or, in a large structure, a part of the call. */
-export function sceneOf(moment: Moment): readonly number[] {
+export function sceneOf(moment: ProgramMoment): readonly number[] {
   const positions = stepsOfCall(moment);
   if (moment.run.labels.size <= maxBoxes) return positions;
   const ends = [positions[0], positions.at(-1)].map((end) => momentAt(moment.run, end ?? moment.position));
@@ -80,7 +80,7 @@ export function sceneOf(moment: Moment): readonly number[] {
 }
 
 /** The objects to draw: first those that variables point at, then their neighbours, then any others. */
-function chooseObjects(first: Moment, last: Moment, scene: readonly number[]): number[] {
+function chooseObjects(first: ProgramMoment, last: ProgramMoment, scene: readonly number[]): number[] {
   const { steps, labels } = first.run;
   const variables = scene.flatMap((position) => steps[position]?.stack.at(-1)?.variables ?? []);
   const held = refsIn(variables).filter((ref) => labels.has(ref));
@@ -103,7 +103,7 @@ interface Link {
  * The links that decide the layout: a forest, so that a list is one straight row. Links at the scene's start come
  * first, and forward ones before backward ones.
  */
-function spanningLinks(refs: readonly number[], first: Moment, last: Moment): Link[] {
+function spanningLinks(refs: readonly number[], first: ProgramMoment, last: ProgramMoment): Link[] {
   const rows = [first, last].flatMap((moment) =>
     refs.flatMap((from) =>
       rowsOf(moment, from).map(({ field, target }) => ({ from, field, to: target ?? from })),
@@ -131,7 +131,7 @@ function spanningLinks(refs: readonly number[], first: Moment, last: Moment): Li
 }
 
 /** Places a scene's boxes once, so that only the arrows move from step to step. All boxes have the same size. */
-export function placeBoxes({ run }: Moment, scene: readonly number[]): Map<number, Place> {
+export function placeBoxes({ run }: ProgramMoment, scene: readonly number[]): Map<number, BoxBounds> {
   const first = momentAt(run, scene[0] ?? 0);
   const last = momentAt(run, scene.at(-1) ?? 0);
   const refs = chooseObjects(first, last, scene);
@@ -145,7 +145,7 @@ export function placeBoxes({ run }: Moment, scene: readonly number[]): Map<numbe
   const links = spanningLinks(refs, first, last);
 
   // Unconnected structures go side by side while they fit, because the diagram has more width than height.
-  const places = new Map<number, Place>();
+  const places = new Map<number, BoxBounds>();
   let left = sizes.gap;
   let top = sizes.tags;
   for (const ref of refs) {

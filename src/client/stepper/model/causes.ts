@@ -1,9 +1,9 @@
 /** Finds the code that made a change, from the steps between which it happened. */
-import type { Frame, Step } from '../../../domain/steps/recording.ts';
-import type { Run } from './run.ts';
+import type { Frame, RecordedStep } from '../../../domain/steps/recording.ts';
+import type { IndexedRun } from './run.ts';
 
 /** The code that ran between two consecutive steps. */
-export interface Actor {
+export interface StepActor {
   /** An index into the run's calls. Undefined if the test, or a call that is not recorded, may have run. */
   call: number | undefined;
   /** The lines that were running all that time, outermost first. */
@@ -42,7 +42,7 @@ const hasChanged = (before: Reading | undefined, after: Reading): boolean =>
 
 const isSameLine = (one: Frame, other: Frame): boolean => one.id === other.id && one.line === other.line;
 
-function actorBetween(before: Step | undefined, after: Step | undefined): Actor {
+function actorBetween(before: RecordedStep | undefined, after: RecordedStep | undefined): StepActor {
   if (!before || !after || before.call !== after.call || after.isAfterWait)
     return { call: undefined, stack: [] };
   const { call } = after;
@@ -57,12 +57,12 @@ function actorBetween(before: Step | undefined, after: Step | undefined): Actor 
 }
 
 /** The code that ran between two positions, step by step. */
-export function actorsBetween({ steps }: Run, from: number, to: number): Actor[] {
+export function actorsBetween({ steps }: IndexedRun, from: number, to: number): StepActor[] {
   return steps.slice(from, to).map((step, index) => actorBetween(step, steps[from + index + 1]));
 }
 
 /** Sums up the actors that follow a position, of which any may have made a change. */
-export function causeAmong(actors: readonly Actor[], position: number): Cause {
+export function causeAmong(actors: readonly StepActor[], position: number): Cause {
   const [first] = actors;
   const isShared = (frame: Frame): boolean =>
     actors.every(({ stack }) => stack.some((other) => isSameLine(frame, other)));
@@ -77,12 +77,12 @@ export function causeAmong(actors: readonly Actor[], position: number): Cause {
 
 /** All code that may have changed a value between two positions, and the cause of its last change. */
 export function traceChange(
-  run: Run,
+  run: IndexedRun,
   probe: Probe,
   from: number,
   to: number,
-): { actors: Actor[]; cause: Cause } {
-  const actors: Actor[] = [];
+): { actors: StepActor[]; cause: Cause } {
+  const actors: StepActor[] = [];
   const causes: Cause[] = [];
   let seen: { position: number; value: Reading | undefined } = { position: from, value: probe(from) };
   for (let position = from + 1; position <= to; position++) {

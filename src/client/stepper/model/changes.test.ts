@@ -11,7 +11,7 @@ import { StepLog } from '../../../grading/steps/step-log.ts';
 import { changesAt, describeCause } from './changes.ts';
 import { isUnambiguous } from './heap.ts';
 import { checkStatements, ProgramWriter } from './programs-fixture.ts';
-import { indexRecording, momentAt, type Moment, type Run } from './run.ts';
+import { indexRecording, momentAt, type ProgramMoment, type IndexedRun } from './run.ts';
 import { outerVariables, variablesIn } from './scopes.ts';
 
 type Main = (input: unknown) => unknown;
@@ -23,7 +23,7 @@ function load(code: string, tracer: object = {}): Main {
 }
 
 /** Records the first `limit` calls that `test` makes. */
-async function recordRun(source: string, limit: number, test: (main: Main) => unknown): Promise<Run> {
+async function recordRun(source: string, limit: number, test: (main: Main) => unknown): Promise<IndexedRun> {
   const log = new StepLog();
   const ignore = (): void => undefined;
   const callOf = (number: number): TracedCall => ({
@@ -46,13 +46,13 @@ async function recordRun(source: string, limit: number, test: (main: Main) => un
 }
 
 /** Calls `main` with all inputs at once. */
-async function record(source: string, inputs: unknown[] = [0], limit = 1): Promise<Moment[]> {
+async function record(source: string, inputs: unknown[] = [0], limit = 1): Promise<ProgramMoment[]> {
   const run = await recordRun(source, limit, (main) => Promise.all(inputs.map((input) => main(input))));
   return run.steps.map((_, position) => momentAt(run, position));
 }
 
 /** Leaves out the last step, which sums up the call. */
-function statementsOf(moments: Moment[]): string[] {
+function statementsOf(moments: ProgramMoment[]): string[] {
   return moments.slice(0, -1).flatMap((moment) => {
     const changes = changesAt(moment);
     return changes.list.map(({ path, before, after, cause }) =>
@@ -120,7 +120,7 @@ it('does not credit a line with what an unrecorded call did during its `await`',
 
 it('lists a variable under the function that declares it, also after an `await`', async () => {
   const moments = await record('export const main = (a) => (async (b) => { await 0; return a + b; })(2);');
-  const { step, frame } = moments.at(-1) as Moment;
+  const { step, frame } = moments.at(-1) as ProgramMoment;
   expect(step.stack.map((each) => variablesIn(each, 'local').join())).toEqual(['a,0', 'b,2']);
   expect(step.stack[0]?.isAsyncCaller).toBe(true);
   expect(outerVariables(frame, step.stack)).toEqual([]);
@@ -190,7 +190,7 @@ it('tells a caller’s variable from its namesake', async () => {
     'function inner(list, box) {\nbox.list.push(1);\nreturn; }\nexport function main(list) {\ninner([], { list });\nreturn; }';
   const moments = await record(source, [[]]);
   expect(statementsOf(moments)).toContain('Changed by line 2: the caller main’s list [] [1]');
-  const { step } = moments.find(({ frame }) => frame.name === 'inner') as Moment;
+  const { step } = moments.find(({ frame }) => frame.name === 'inner') as ProgramMoment;
   expect(['list', 'box.list'].map((path) => isUnambiguous(path, step))).toEqual([false, true]);
 });
 
@@ -201,7 +201,7 @@ it('says that a paused call may change more', async () => {
 
 it('names the file of a calling line that is in another one', async () => {
   const moments = await record('function inner() {\nreturn; }\nexport function main() {\ninner(); }');
-  const moment = moments.find(({ frame }) => frame.name === 'inner') as Moment;
+  const moment = moments.find(({ frame }) => frame.name === 'inner') as ProgramMoment;
   const elsewhere = { ...moment, frame: { ...moment.frame, file: 'b.ts' } };
   expect(changesAt(elsewhere).title).toBe('Changed by line 4 of a.ts');
 });

@@ -1,10 +1,10 @@
 import type { Entry } from '../../../domain/steps/recording.ts';
 import { environmentChanges, variableChanges } from './assignments.ts';
 import { baselineOf, type Baseline } from './baseline.ts';
-import { actorsBetween, causeAmong, traceChange, type Actor, type Cause } from './causes.ts';
+import { actorsBetween, causeAmong, traceChange, type StepActor, type Cause } from './causes.ts';
 import { objectChanges, type Finding } from './differences.ts';
 import { refsIn } from './heap.ts';
-import { momentAt, type Moment } from './run.ts';
+import { momentAt, type ProgramMoment } from './run.ts';
 
 export interface Change extends Pick<Finding, 'path' | 'before' | 'after'> {
   cause: Cause;
@@ -31,7 +31,7 @@ export interface Changes {
 }
 
 /** The changed objects and those that contain them. Linked objects are only named in a value, so they do not count. */
-function withContainers({ run, paths, heap }: Moment, changed: readonly number[]): Set<number> {
+function withContainers({ run, paths, heap }: ProgramMoment, changed: readonly number[]): Set<number> {
   const unlinked = [...paths.keys()].filter((ref) => !run.labels.has(ref));
   const contents = new Map(unlinked.map((ref) => [ref, refsIn(heap(ref)?.entries ?? [])]));
   const found = new Set(changed.filter((ref) => contents.has(ref)));
@@ -43,9 +43,9 @@ function withContainers({ run, paths, heap }: Moment, changed: readonly number[]
 
 /** The outgoing calls since `earlier`, apart from those of other nodes. */
 function outgoingSince(
-  earlier: Moment,
-  { run, step, position }: Moment,
-): (OutgoingCall & { actors: Actor[] })[] {
+  earlier: ProgramMoment,
+  { run, step, position }: ProgramMoment,
+): (OutgoingCall & { actors: StepActor[] })[] {
   const node = run.calls[step.call]?.node;
   return run.steps.slice(earlier.position + 1, position + 1).flatMap(({ outgoing, call }, index) => {
     if (!outgoing || run.calls[call]?.node !== node) return [];
@@ -55,7 +55,11 @@ function outgoingSince(
   });
 }
 
-function titleOf({ subject, position, isUnfinished }: Baseline, isBySubject: boolean, now: Moment): string {
+function titleOf(
+  { subject, position, isUnfinished }: Baseline,
+  isBySubject: boolean,
+  now: ProgramMoment,
+): string {
   if (position === now.position) return 'Changes';
   if (subject === undefined) return 'Changed since the previous step';
   if (!isBySubject) return `Changed since ${subject} began`;
@@ -63,7 +67,7 @@ function titleOf({ subject, position, isUnfinished }: Baseline, isBySubject: boo
 }
 
 /** What has changed just before a moment. */
-export function changesAt(now: Moment): Changes {
+export function changesAt(now: ProgramMoment): Changes {
   const baseline = baselineOf(now);
   const earlier = momentAt(now.run, baseline.position);
   const byObject = [...now.paths.keys()].map((ref) => ({ ref, found: objectChanges(earlier, now, ref) }));
@@ -99,7 +103,7 @@ export function changesAt(now: Moment): Changes {
 export function describeCause(
   cause: Cause,
   { baseline, isBySubject }: Changes,
-  now: Moment,
+  now: ProgramMoment,
 ): string | undefined {
   const { call, frame, isOutside, isLastOfSeveral } = cause;
   const last = isLastOfSeveral ? 'last ' : '';

@@ -1,7 +1,7 @@
 import { heapAt, keyText, refOf, refsIn, type Heap } from './heap.ts';
 import { pointsBack } from './links.ts';
 import { linkedName } from './preview.ts';
-import { stepsOfCall, type Moment, type Run } from './run.ts';
+import { stepsOfCall, type ProgramMoment, type IndexedRun } from './run.ts';
 
 /** Objects that lead back to themselves along one field. The `next` and `prev` of two neighbours are no cycle. */
 export interface Cycle {
@@ -26,7 +26,7 @@ function walk(heap: Heap, start: number, field: string, visited: Set<number>): n
   return ref !== undefined && path.includes(ref) ? path.slice(path.indexOf(ref)) : [];
 }
 
-function existsAt(run: Run, position: number, { field, refs }: Omit<Cycle, 'kind'>): boolean {
+function existsAt(run: IndexedRun, position: number, { field, refs }: Omit<Cycle, 'kind'>): boolean {
   const heap = heapAt(run.versions, position);
   return refs.every((ref, index) => follow(heap, ref, field) === refs[(index + 1) % refs.length]);
 }
@@ -34,7 +34,7 @@ function existsAt(run: Run, position: number, { field, refs }: Omit<Cycle, 'kind
 /** `const list = new List()`, or `List()` in Python. */
 const constructorCall = /^([\w ]+ = )?(new )?[A-Z]\w*\(/;
 
-function isSentinel(run: Run, ref: number, field: string): boolean {
+function isSentinel(run: IndexedRun, ref: number, field: string): boolean {
   const first = run.steps[run.versions.get(ref)?.[0]?.step ?? 0];
   if (!first || !constructorCall.test(run.calls[first.call]?.text ?? '')) return false;
   const constructed = heapAt(run.versions, run.callSteps[first.call]?.at(-1) ?? 0);
@@ -42,14 +42,14 @@ function isSentinel(run: Run, ref: number, field: string): boolean {
 }
 
 /** Whether another field leads round the same objects backwards. With fewer than three, a bug can look the same. */
-function isDoublyLinkedRing({ run, heap, position }: Moment, refs: readonly number[]): boolean {
+function isDoublyLinkedRing({ run, heap, position }: ProgramMoment, refs: readonly number[]): boolean {
   const fields = heap(refs[0] ?? 0)?.entries.map(([key]) => keyText(key)) ?? [];
   return (
     refs.length > 2 && fields.some((field) => existsAt(run, position, { field, refs: refs.toReversed() }))
   );
 }
 
-function kindOf(moment: Moment, field: string, refs: readonly number[]): Cycle['kind'] {
+function kindOf(moment: ProgramMoment, field: string, refs: readonly number[]): Cycle['kind'] {
   if (isDoublyLinkedRing(moment, refs)) return 'circular';
   if (refs.some((ref) => isSentinel(moment.run, ref, field))) return 'circular';
   const end = stepsOfCall(moment).at(-1) ?? moment.position;
@@ -57,7 +57,7 @@ function kindOf(moment: Moment, field: string, refs: readonly number[]): Cycle['
 }
 
 /** The cycles among the reachable linked objects. The one that a loop is most likely to be following comes first. */
-export function cyclesAt(moment: Moment): Cycle[] {
+export function cyclesAt(moment: ProgramMoment): Cycle[] {
   const { run, heap, paths } = moment;
   const linked = [...run.labels.keys()].filter((ref) => paths.has(ref));
   const links = linked
@@ -81,7 +81,7 @@ export const isLasting = ({ kind }: Cycle): boolean => kind === 'lasting';
  * The position at which the first of the lasting cycles formed. One cycle often causes the next, so this goes back for
  * as long as there is any among the same objects. Undefined if that was before the recording starts.
  */
-export function originOf({ run, position }: Moment, cycles: readonly Cycle[]): number | undefined {
+export function originOf({ run, position }: ProgramMoment, cycles: readonly Cycle[]): number | undefined {
   const refs = new Set(cycles.filter(isLasting).flatMap((cycle) => cycle.refs));
   const hasCycle = (at: number): boolean => {
     const heap = heapAt(run.versions, at);
@@ -107,7 +107,7 @@ const titles: Record<Cycle['kind'], string> = {
 const maxNamed = 4;
 
 /** As in `Cycle along next: Node 1 → Node 2 → back to Node 1.` */
-export function describeCycle(moment: Moment, { field, refs, kind }: Cycle): string {
+export function describeCycle(moment: ProgramMoment, { field, refs, kind }: Cycle): string {
   const names = refs.slice(0, maxNamed).map((ref) => linkedName(moment, ref) ?? 'an object');
   const rest = refs.length > maxNamed ? [`${refs.length - maxNamed} more`] : [];
   const route = [...names, ...rest, `back to ${names[0]}`].join(' → ');
@@ -115,7 +115,7 @@ export function describeCycle(moment: Moment, { field, refs, kind }: Cycle): str
 }
 
 /** Names a cycle's only link whose target does not point back. In a doubly linked list, that is the stale pointer. */
-export function describeOneWayLink(moment: Moment, { field, refs }: Cycle): string | undefined {
+export function describeOneWayLink(moment: ProgramMoment, { field, refs }: Cycle): string | undefined {
   const links = refs.map((from) => ({ from, to: follow(moment.heap, from, field) ?? from }));
   const [link, ...others] = links.filter(
     ({ from, to }) =>

@@ -3,7 +3,7 @@ import type { Entry, ObjectState, Value } from '../../../domain/steps/recording.
 import { someObject, type Probe, type Reading } from './causes.ts';
 import { identityOf, keyText, pathTo } from './heap.ts';
 import { linkedName, preview, previewObject } from './preview.ts';
-import { momentAt, stateAt, type Moment } from './run.ts';
+import { momentAt, stateAt, type ProgramMoment } from './run.ts';
 
 /** A variable, field or item that has changed. An added one has no `before`, and a removed one no `after`. */
 export interface Finding {
@@ -94,8 +94,8 @@ const valueRoom = 90;
 
 /** The texts of an entry before and after. */
 export function describeValues(
-  earlier: Moment,
-  later: Moment,
+  earlier: ProgramMoment,
+  later: ProgramMoment,
   old: Entry | undefined,
   current: Entry | undefined,
 ): Pick<Finding, 'before' | 'after'> {
@@ -119,8 +119,8 @@ const smallCollection = 40;
 
 /** The texts of a small collection, unless they would also show changes inside its items. */
 function describeWhole(
-  earlier: Moment,
-  now: Moment,
+  earlier: ProgramMoment,
+  now: ProgramMoment,
   before: ObjectState,
   after: ObjectState,
 ): Pick<Finding, 'before' | 'after'> | undefined {
@@ -136,7 +136,7 @@ function describeWhole(
 }
 
 /** The changes of an object that existed at `start`. While it was out of sight, its state is unknown. */
-export function objectChanges(start: Moment, now: Moment, ref: number): Finding[] {
+export function objectChanges(start: ProgramMoment, now: ProgramMoment, ref: number): Finding[] {
   const { run } = now;
   const after = now.heap(ref);
   if (!after || !start.heap(ref) || start.heap(ref) === after) return [];

@@ -2,7 +2,7 @@ import {
   isItem,
   type Entry,
   type ObjectState,
-  type Step,
+  type RecordedStep,
   type Value,
 } from '../../../domain/steps/recording.ts';
 
@@ -12,7 +12,7 @@ export type Heap = (ref: number) => ObjectState | undefined;
 /** Each object's states, oldest first. */
 export type Versions = ReadonlyMap<number, readonly { step: number; state: ObjectState }[]>;
 
-export function versionsOf(steps: readonly Step[]): Versions {
+export function versionsOf(steps: readonly RecordedStep[]): Versions {
   const versions = new Map<number, { step: number; state: ObjectState }[]>();
   steps.forEach(({ objects }, step) => {
     for (const [ref, state] of Object.entries(objects)) {
@@ -61,7 +61,7 @@ export function pathTo(path: string, { kind }: ObjectState, key: Value): string 
 }
 
 /** The objects that a step's variables lead to, nearest first, each with its shortest path. */
-export function reachableObjects(step: Step, heap: Heap): Map<number, string> {
+export function reachableObjects(step: RecordedStep, heap: Heap): Map<number, string> {
   const paths = new Map<number, string>();
   const reach = (value: Value | undefined, path: string): void => {
     const ref = refOf(value);
@@ -85,7 +85,7 @@ export function reachableObjects(step: Step, heap: Heap): Map<number, string> {
 }
 
 /** Whether a path starts at a variable whose name means the same in every function on the stack that has it. */
-export function isUnambiguous(path: string, { stack }: Step): boolean {
+export function isUnambiguous(path: string, { stack }: RecordedStep): boolean {
   const [root] = path.split(/[.[]/, 1);
   const namesakes = stack.flatMap(({ variables }) => variables).filter(([name]) => name === root);
   return new Set(namesakes.map(([, value]) => identityOf(value))).size === 1;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Entry, Frame, ObjectState, Step, Value } from '../../../domain/steps/recording.ts';
+import type { Entry, Frame, ObjectState, RecordedStep, Value } from '../../../domain/steps/recording.ts';
 import { routeArrows } from './arrows.ts';
 import { placeBoxes, pointersAt, rowsOf, sceneOf } from './boxes.ts';
 import { changesAt } from './changes.ts';
 import { cyclesAt, describeCycle, describeOneWayLink, originOf } from './cycles.ts';
 import { backOver, nextCall, out, over, previousCall, toLine } from './moves.ts';
 import { preview } from './preview.ts';
-import { canRecordMore, indexRecording, momentAt, type Moment, type Run } from './run.ts';
+import { canRecordMore, indexRecording, momentAt, type ProgramMoment, type IndexedRun } from './run.ts';
 import { findStuckCall } from './stuck-call.ts';
 
 /** A number is a reference. */
@@ -33,8 +33,8 @@ const frame = (id: number, line: number): Frame => ({
   variables: [['this', { ref: 0 }]],
 });
 
-function runOf(...parts: Partial<Step>[]): Run {
-  const steps = parts.map((part, index): Step => ({
+function runOf(...parts: Partial<RecordedStep>[]): IndexedRun {
+  const steps = parts.map((part, index): RecordedStep => ({
     kind: 'line',
     call: 0,
     stack: [frame(1, index + 1)],
@@ -53,7 +53,7 @@ function runOf(...parts: Partial<Step>[]): Run {
 }
 
 const list = { 0: object('List', { head: 1, tail: 3 }), 1: node(null, 2), 2: node(1, 3), 3: node(2, null) };
-const cycleTexts = (moment: Moment): string[] =>
+const cycleTexts = (moment: ProgramMoment): string[] =>
   cyclesAt(moment).map((cycle) => describeCycle(moment, cycle));
 
 describe('cycles', () => {
@@ -96,7 +96,7 @@ describe('cycles', () => {
 });
 
 describe('the diagram', () => {
-  const placesAt = (moment: Moment) => placeBoxes(moment, sceneOf(moment));
+  const placesAt = (moment: ProgramMoment) => placeBoxes(moment, sceneOf(moment));
 
   it('draws a list from left to right, and moves only the arrows during a call', () => {
     const run = runOf({ objects: list }, { objects: { 1: node(null, 3) } });
@@ -246,7 +246,7 @@ describe('a call with a helper, which another call interrupts', () => {
     { move: out, targets: [5, 3, 3, 5, 4, 5] },
     { move: nextCall, targets: [4, 4, 4, 4, 5, 5] },
     { move: previousCall, targets: [0, 0, 0, 0, 0, 4] },
-    { move: (from: Moment) => toLine(from, 'a.ts', 9), targets: [2, 2, 2, 2, 2, 2] },
+    { move: (from: ProgramMoment) => toLine(from, 'a.ts', 9), targets: [2, 2, 2, 2, 2, 2] },
   ])('moves to $targets', ({ move, targets }) => {
     expect(run.steps.map((_, position) => move(momentAt(run, position)))).toEqual(targets);
   });

@@ -5,7 +5,7 @@
  */
 import { random, type Random } from '../../../kit/random.ts';
 import { changesAt } from './changes.ts';
-import { momentAt, type Run } from './run.ts';
+import { momentAt, type IndexedRun } from './run.ts';
 
 interface Scope {
   depth: number;
@@ -144,7 +144,7 @@ function originOf(text = ''): { call: number; lines: number[]; slot: string } | 
 }
 
 /** Checks every change at every step. Returns the false statements, and the values that were credited to their own line. */
-export function checkStatements(run: Run): { falsehoods: string[]; credited: Set<string> } {
+export function checkStatements(run: IndexedRun): { falsehoods: string[]; credited: Set<string> } {
   const falsehoods: string[] = [];
   const credited = new Set<string>();
   run.steps.forEach((step, position) => {

@@ -1,9 +1,9 @@
-import type { Frame, ObjectState, Recording, Step } from '../../../domain/steps/recording.ts';
+import type { Frame, ObjectState, Recording, RecordedStep } from '../../../domain/steps/recording.ts';
 import { heapAt, reachableObjects, versionsOf, type Heap, type Versions } from './heap.ts';
 import { findLinkedObjects, labelObjects } from './links.ts';
 
 /** A recording with the indexes that the views need. A *position* is an index into `steps`. */
-export interface Run extends Recording {
+export interface IndexedRun extends Recording {
   versions: Versions;
   /** The labels of the linked objects, which are drawn as boxes. */
   labels: ReadonlyMap<number, string>;
@@ -11,7 +11,7 @@ export interface Run extends Recording {
   callSteps: readonly (readonly number[])[];
 }
 
-export function indexRecording(recording: Recording): Run {
+export function indexRecording(recording: Recording): IndexedRun {
   const versions = versionsOf(recording.steps);
   const labels = labelObjects(versions, findLinkedObjects(versions));
   const callSteps = recording.calls.map((): number[] => []);
@@ -20,10 +20,10 @@ export function indexRecording(recording: Recording): Run {
 }
 
 /** The program's state at one position. */
-export interface Moment {
-  run: Run;
+export interface ProgramMoment {
+  run: IndexedRun;
   position: number;
-  step: Step;
+  step: RecordedStep;
   /** The innermost frame. */
   frame: Frame;
   heap: Heap;
@@ -31,7 +31,7 @@ export interface Moment {
   paths: ReadonlyMap<number, string>;
 }
 
-export function momentAt(run: Run, position: number): Moment {
+export function momentAt(run: IndexedRun, position: number): ProgramMoment {
   const step = run.steps[position];
   const frame = step?.stack.at(-1);
   if (!step || !frame) throw new RangeError(`The recording has no step ${position}.`);
@@ -39,10 +39,14 @@ export function momentAt(run: Run, position: number): Moment {
   return { run, position, step, frame, heap, paths: reachableObjects(step, heap) };
 }
 
-const reachableRefs = new WeakMap<Step, ReadonlySet<number>>();
+const reachableRefs = new WeakMap<RecordedStep, ReadonlySet<number>>();
 
 /** An object's state, if the step at this position has read it. */
-export function stateAt({ steps, versions }: Run, position: number, ref: number): ObjectState | undefined {
+export function stateAt(
+  { steps, versions }: IndexedRun,
+  position: number,
+  ref: number,
+): ObjectState | undefined {
   const step = steps[position];
   if (!step) return undefined;
   const heap = heapAt(versions, position);
@@ -52,10 +56,11 @@ export function stateAt({ steps, versions }: Run, position: number, ref: number)
 }
 
 /** The positions of all steps in the moment's call. */
-export const stepsOfCall = ({ run, step }: Moment): readonly number[] => run.callSteps[step.call] ?? [];
+export const stepsOfCall = ({ run, step }: ProgramMoment): readonly number[] =>
+  run.callSteps[step.call] ?? [];
 
 /** Whether recording the moment's call again can add steps. An endless call always gets the same ones. */
-export function canRecordMore(moment: Moment): boolean {
+export function canRecordMore(moment: ProgramMoment): boolean {
   const { run, step } = moment;
   const isEndless = run.isStopped && step.call === run.steps.at(-1)?.call;
   return !isEndless && !run.handler && stepsOfCall(moment).some((position) => run.steps[position]?.skipped);

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { HandlerSummary } from '../../../domain/steps/recording.ts';
 import { plural } from '../../../domain/text.ts';
-import type { Moment } from '../model/run.ts';
+import type { ProgramMoment } from '../model/run.ts';
 import { keepInView } from './panels.tsx';
 
 interface HandlerPanelProps {
   handler: HandlerSummary;
-  moment: Moment;
+  moment: ProgramMoment;
   onMove: (position: number) => void;
   /** Records the handler again, around the store call with this number. */
   onRecord: (call: number) => void;

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { fillLines, plural, truncate } from '../../../domain/text.ts';
-import { routeArrows, rowCentre, type Arrow, type Box } from '../model/arrows.ts';
+import { routeArrows, rowCentre, type ReferenceArrow, type Box } from '../model/arrows.ts';
 import { linkedObjectsAt, placeBoxes, pointersAt, rowsOf, sceneOf, sizes } from '../model/boxes.ts';
 import type { Changes } from '../model/changes.ts';
 import {
@@ -12,11 +12,11 @@ import {
   type Cycle,
 } from '../model/cycles.ts';
 import { refsIn } from '../model/heap.ts';
-import type { Moment } from '../model/run.ts';
+import type { ProgramMoment } from '../model/run.ts';
 import { keepInView } from './panels.tsx';
 
 interface DiagramProps {
-  moment: Moment;
+  moment: ProgramMoment;
   changes: Changes;
   onMove: (position: number) => void;
 }
@@ -42,7 +42,7 @@ export function ObjectDiagram({ moment, changes, onMove }: DiagramProps) {
   const bottoms = boxes.map((box) => box.y + box.height + sizes.row);
   const height = Math.max(0, ...bottoms, ...arrows.flatMap(({ points }) => points.map(({ y }) => y))) + 8;
   const held = refsIn(frame.variables);
-  const isOnCycle = ({ from, row }: Arrow): boolean =>
+  const isOnCycle = ({ from, row }: ReferenceArrow): boolean =>
     lasting.some(({ field, refs }) => field === row.field && refs.includes(from));
 
   const viewport = useRef<HTMLDivElement>(null);
@@ -153,7 +153,7 @@ function Pointers({ box, names }: { box: Box; names: readonly string[] }) {
   );
 }
 
-function ArrowShape({ arrow: { points }, isOnCycle }: { arrow: Arrow; isOnCycle: boolean }) {
+function ArrowShape({ arrow: { points }, isOnCycle }: { arrow: ReferenceArrow; isOnCycle: boolean }) {
   const start = points[0];
   const bend = points.at(-2);
   const end = points.at(-1);

@@ -6,10 +6,10 @@ import { StaticCode, useHighlighted } from '../../editor/static-code.tsx';
 import type { Cause } from '../model/causes.ts';
 import { describeCause, type Change, type Changes } from '../model/changes.ts';
 import { linesRun, toLine } from '../model/moves.ts';
-import type { Moment } from '../model/run.ts';
+import type { ProgramMoment } from '../model/run.ts';
 
 interface PanelProps {
-  moment: Moment;
+  moment: ProgramMoment;
   onMove: (position: number) => void;
 }
 
@@ -205,7 +205,7 @@ export function ChangeList({ changes, moment, onMove }: PanelProps & { changes: 
 const maxPrinted = 200;
 
 /** The last lines printed so far. A run that prints nothing has no such panel. */
-export function PrintedLines({ moment: { run, position } }: { moment: Moment }) {
+export function PrintedLines({ moment: { run, position } }: { moment: ProgramMoment }) {
   const lines = run.steps.slice(0, position + 1).flatMap(({ printed = [] }) => printed);
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => keepInView(list.current, 'li:last-child'), [lines.length]);

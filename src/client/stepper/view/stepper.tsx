@@ -2,21 +2,30 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Files } from '../../../domain/files.ts';
 import type { SourceLocation } from '../../../domain/report.ts';
-import type { Call, Frame, Recording } from '../../../domain/steps/recording.ts';
+import type { RecordedCall, Frame, Recording } from '../../../domain/steps/recording.ts';
 import { Button } from '../../../figures/parts/button.tsx';
 import { Scrubber } from '../../../figures/parts/scrubber.tsx';
 import { useKeys } from '../../../figures/parts/use-keys.ts';
 import { changesAt } from '../model/changes.ts';
-import { back, backOver, forward, nextCall, out, over, previousCall, type Move } from '../model/moves.ts';
+import {
+  back,
+  backOver,
+  forward,
+  nextCall,
+  out,
+  over,
+  previousCall,
+  type StepperMove,
+} from '../model/moves.ts';
 import { preview } from '../model/preview.ts';
-import { canRecordMore, indexRecording, momentAt, type Moment } from '../model/run.ts';
+import { canRecordMore, indexRecording, momentAt, type ProgramMoment } from '../model/run.ts';
 import { HandlerPanel } from './handler-panel.tsx';
 import { ObjectDiagram } from './object-diagram.tsx';
 import { CallList, ChangeList, CodePanel, PrintedLines } from './panels.tsx';
 import { Environment, Variables } from './variables.tsx';
 import './stepper.css';
 
-const buttons: readonly { label: string; move: Move }[] = [
+const buttons: readonly { label: string; move: StepperMove }[] = [
   { label: 'Previous call', move: previousCall },
   { label: 'Back', move: back },
   { label: 'Step', move: forward },
@@ -25,7 +34,7 @@ const buttons: readonly { label: string; move: Move }[] = [
   { label: 'Next call', move: nextCall },
 ];
 
-const keys: Record<string, Move> = {
+const keys: Record<string, StepperMove> = {
   ArrowLeft: back,
   ArrowRight: forward,
   ArrowUp: backOver,
@@ -37,7 +46,7 @@ const keys: Record<string, Move> = {
   End: ({ run }) => run.steps.length - 1,
 };
 
-function describeStep(moment: Moment): string {
+function describeStep(moment: ProgramMoment): string {
   const { run, position, step, frame } = moment;
   const result = step.result === undefined ? '' : ` ${preview(moment, step.result).text}`;
   if (step.kind === 'return' || step.kind === 'throw') return `${frame.name} ${step.kind}s${result}`;
@@ -57,7 +66,7 @@ interface StepperProps {
   onRecord: (call: number) => void;
   onEdit: (location: SourceLocation) => void;
   /** Reports the call that is shown, whenever that changes. */
-  onCall?: (call: Call) => void;
+  onCall?: (call: RecordedCall) => void;
 }
 
 /** A recorded test or handler, one step at a time. */

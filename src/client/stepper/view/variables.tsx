@@ -4,12 +4,12 @@ import type { Entry, Frame, ObjectState } from '../../../domain/steps/recording.
 import type { Changes } from '../model/changes.ts';
 import { isReceiver, isUnambiguous, keyText, pathTo, refOf } from '../model/heap.ts';
 import { preview } from '../model/preview.ts';
-import type { Moment } from '../model/run.ts';
+import type { ProgramMoment } from '../model/run.ts';
 import { moduleVariables, outerVariables, variablesIn } from '../model/scopes.ts';
 
 /** What all rows of the tree share. */
 interface Tree {
-  moment: Moment;
+  moment: ProgramMoment;
   changes: Changes;
   /** The paths that the learner has expanded or collapsed. They stay so from step to step. */
   expanded: ReadonlyMap<string, boolean>;
@@ -22,7 +22,7 @@ interface VariablesProps extends Pick<Tree, 'moment' | 'changes'> {
   onSelect: (frame: Frame) => void;
 }
 
-function useTree(moment: Moment, changes: Changes): Tree {
+function useTree(moment: ProgramMoment, changes: Changes): Tree {
   const [expanded, setAllExpanded] = useState<Tree['expanded']>(new Map());
   const setExpanded: Tree['setExpanded'] = (path, isExpanded) =>
     setAllExpanded(new Map(expanded).set(path, isExpanded));

@@ -1,6 +1,6 @@
 import { isPlainObject } from '../../../kit/literal.ts';
 import { currentRecording } from './current-recording.ts';
-import type { Assertion, Recording, Syntax } from './recording.ts';
+import type { Assertion, TestRecording, Syntax } from './recording.ts';
 
 /** Wraps Vitest's `expect`, so that the recording learns which assertion failed. */
 export function recordExpect<Expect extends object>(expect: Expect): Expect {
@@ -56,7 +56,7 @@ function leadingIds(value: unknown): number[] | undefined {
 const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^a-z\d]/g, '');
 
 /** The assertion itself, and then narrower ones about the first parts that differ. */
-function* claimsOf(recording: Recording, claim: Claim, depth = 0): Generator<Claim> {
+function* claimsOf(recording: TestRecording, claim: Claim, depth = 0): Generator<Claim> {
   yield claim;
   const { actual, matcher } = claim;
   const [expected] = claim.args;
@@ -122,7 +122,7 @@ function* partsOf(syntax: Syntax, part: Part): Generator<Part> {
  * that it derived from the results, so this searches the `observations` (latest first) for that value, or for
  * the part of it that is wrong. A match can be a coincidence: the caller must try each body.
  */
-export function assertionScripts(recording: Recording, observations: readonly Observation[]): string[] {
+export function assertionScripts(recording: TestRecording, observations: readonly Observation[]): string[] {
   if (!recording.assertion) return [];
   const { syntax } = recording;
   const parts = observations

@@ -4,7 +4,7 @@ import { testCase } from '../../../kit/test-case.ts';
 import { assertionScripts, type Observation } from './assertions.ts';
 import { currentRecording } from './current-recording.ts';
 import { httpObservations } from './http.ts';
-import { imported, maxSteps, settling, type Recording } from './recording.ts';
+import { imported, maxSteps, settling, type TestRecording } from './recording.ts';
 import { fileOf, scriptOf } from './script.ts';
 import { hasInjectedFault } from './workspace-fakes.ts';
 import { worldScript } from './world-script.ts';
@@ -16,7 +16,7 @@ type Scripts = (string | undefined)[];
 const recentSteps = 40;
 
 /** For a test that calls the code under test directly. */
-function callScripts(recording: Recording): Scripts {
+function callScripts(recording: TestRecording): Scripts {
   const { steps, callbacks, assertion, syntax } = recording;
   const last = steps.findLast(({ code }) => code !== settling);
   if (!last || steps.length >= maxSteps || hasInjectedFault(recording)) return [];
@@ -46,7 +46,7 @@ function callScripts(recording: Recording): Scripts {
   ];
 }
 
-function scriptsOf(recording: Recording): Scripts {
+function scriptsOf(recording: TestRecording): Scripts {
   const { simulation } = testCase.current;
   const recorded = simulation && recording.clusters.get(simulation);
   const trace = recorded && traceOf(simulation);

@@ -3,7 +3,7 @@ import { testCase } from '../../../kit/test-case.ts';
 import { currentRecording, recorded } from './current-recording.ts';
 import { recordResponse } from './http.ts';
 import { deferredsOf, importRefs, isGlobalFunction, maxSteps, snapshotOf } from './recording.ts';
-import type { Callback, RecordedCluster, Step, Use } from './recording.ts';
+import type { Callback, RecordedCluster, TestStep, Use } from './recording.ts';
 import { fakeFor } from './workspace-fakes.ts';
 
 /**
@@ -144,7 +144,7 @@ const isIterator = (value: unknown): value is Iterable<unknown> =>
   isObject(value) && Symbol.iterator in value && 'next' in value;
 
 /** Stores a step's result, and returns it as the suite sees it. */
-function finish(step: Step, value: unknown): unknown {
+function finish(step: TestStep, value: unknown): unknown {
   const recording = currentRecording();
   if (isIterator(value)) {
     const items = nested(() => [...value]);
@@ -154,7 +154,7 @@ function finish(step: Step, value: unknown): unknown {
   const hasIdentity = isObject(value) && (value instanceof Promise || isLive(value));
   if (hasIdentity && recording.refOf(value) === undefined) recording.refs.set(value, step.ref);
   if (value instanceof Promise) {
-    const settle = (awaited: Partial<Step>, otherwise: Partial<Step> = {}): void =>
+    const settle = (awaited: Partial<TestStep>, otherwise: Partial<TestStep> = {}): void =>
       void Object.assign(step, recording.steps.at(-1) === step ? { isAwaited: true, ...awaited } : otherwise);
     value.then(
       (result: unknown) =>

@@ -20,7 +20,7 @@ export const settling = `${imported('settle', 'lockstep/kit')}()`;
 export const timeOf = (ref: string): string => placeholder(`time ${ref.slice(1, -1)}`);
 
 /** A call or property read that the test made on the code under test, or on one of the kit's simulated devices. */
-export interface Step {
+export interface TestStep {
   /** The placeholder for its result. */
   readonly ref: string;
   /** The name for a variable that holds its result. */
@@ -99,25 +99,25 @@ export interface Syntax {
   statement(code: string): string;
   /** The placeholder for one of the exports that a suite imports. */
   exported(name: string, path: string): string;
-  value(recording: Recording, value: unknown): string | undefined;
-  use(recording: Recording, subject: string, use: Use): string | undefined;
+  value(recording: TestRecording, value: unknown): string | undefined;
+  use(recording: TestRecording, subject: string, use: Use): string | undefined;
   /** A promise that is settled with `code`, or never. */
   promise(state: 'resolve' | 'reject' | 'pending', code?: string): string;
   /** Defines the stand-in for a callback, in a test that ends with `ending`. */
-  callback(recording: Recording, callback: Callback, ending: string): string | undefined;
+  callback(recording: TestRecording, callback: Callback, ending: string): string | undefined;
   /** The list of the arguments with which a stand-in has been called. */
   callsOf(callback: string): string;
-  expression(step: Step): string;
-  step(step: Step, isReferenced: boolean): string;
+  expression(step: TestStep): string;
+  step(step: TestStep, isReferenced: boolean): string;
   withLoops?(statements: readonly string[]): string[];
   /** These select a part of the value that `code` yields. A column is one field of each item in a list. */
   length(code: string): string;
   sorted(code: string): string;
   field(code: string, container: object, key: string): string;
   column(code: string, firstItem: object, key: string): string;
-  assertion(recording: Recording, subject: string, assertion: Assertion): string | undefined;
+  assertion(recording: TestRecording, subject: string, assertion: Assertion): string | undefined;
   /** Asserts that a step throws what the failed assertion asks for. Undefined if that is not about an error. */
-  throws(recording: Recording, step: Step, assertion: Assertion): string | undefined;
+  throws(recording: TestRecording, step: TestStep, assertion: Assertion): string | undefined;
   hasAssertion(body: string): boolean;
   test(title: string, body: string): string;
   /** The first lines of the file, given the names that it imports from each path. */
@@ -140,8 +140,8 @@ export function snapshotOf(value: unknown): unknown {
 }
 
 /** Everything that one test case did to the code under test. */
-export class Recording {
-  readonly steps: Step[] = [];
+export class TestRecording {
+  readonly steps: TestStep[] = [];
   readonly callbacks: Callback[] = [];
   readonly clusters = new Map<ActiveRun | undefined, RecordedCluster>();
   /** The code for each object or function that has no literal. */
@@ -183,7 +183,7 @@ export class Recording {
     return codes.includes(undefined) ? undefined : codes.join(', ');
   }
 
-  addStep(name: string, code: string | undefined): Step {
+  addStep(name: string, code: string | undefined): TestStep {
     const clocks = this.callbacks.filter(({ readTime }) => readTime);
     const times = new Map(clocks.map((clock) => [clock, clock.readTime?.()]));
     const step = { ref: placeholder(`step ${String(this.steps.length)}`), name, code, times };

@@ -1,10 +1,10 @@
 import { deferredsOf, maxScriptSteps, placeholders, settling, timeOf } from './recording.ts';
-import type { Callback, Recording, Step } from './recording.ts';
+import type { Callback, TestRecording, TestStep } from './recording.ts';
 
 const refsIn = (code: string | undefined): string[] => code?.match(placeholders) ?? [];
 
 /** A step that cannot be written as code still affects its objects, so a script about them must not leave it out. */
-const refsOf = ({ code, objects = [] }: Step): string[] => [code, ...objects].flatMap(refsIn);
+const refsOf = ({ code, objects = [] }: TestStep): string[] => [code, ...objects].flatMap(refsIn);
 
 /** A comment that names the calls which a callback made and its stand-in does not. */
 function omissionNote({ ref, nestedCalls, readTime }: Callback): string[] {
@@ -14,7 +14,11 @@ function omissionNote({ ref, nestedCalls, readTime }: Callback): string[] {
 }
 
 /** The steps that share an object with `ending`, directly or through other steps, and all that they mention. */
-function relevantSteps(recording: Recording, steps: readonly Step[], ending: string): [Step[], Set<string>] {
+function relevantSteps(
+  recording: TestRecording,
+  steps: readonly TestStep[],
+  ending: string,
+): [TestStep[], Set<string>] {
   const owners = recording.callbacks.filter((callback) => ending.includes(deferredsOf(callback)));
   const mentioned = new Set(refsIn(ending));
   // Steps that merely use the same callback are unrelated, unless the ending is about that callback's calls.
@@ -24,7 +28,7 @@ function relevantSteps(recording: Recording, steps: readonly Step[], ending: str
   ]);
   const isShared = (ref: string): boolean =>
     spies.has(ref) || (/^.(step|pending) /.test(ref) && mentioned.has(ref));
-  const chosen = new Set<Step>();
+  const chosen = new Set<TestStep>();
   for (let size = -1; size !== mentioned.size;) {
     size = mentioned.size;
     for (const step of steps) {
@@ -46,7 +50,7 @@ function relevantSteps(recording: Recording, steps: readonly Step[], ending: str
  * The body of a test: those of the first `count` steps that matter to `ending`, and then `ending`. Undefined
  * if one of them cannot be written as code.
  */
-export function scriptOf(recording: Recording, count: number, ending: string): string | undefined {
+export function scriptOf(recording: TestRecording, count: number, ending: string): string | undefined {
   const { syntax } = recording;
   const [steps, mentioned] = relevantSteps(recording, recording.steps.slice(0, count), ending);
   const callbacks = recording.callbacks.filter(({ ref }) => mentioned.has(ref));
@@ -55,7 +59,7 @@ export function scriptOf(recording: Recording, count: number, ending: string): s
   if (codes.includes(undefined)) return undefined;
   const referenced = new Set(codes.flatMap(refsIn));
   const times = new Map<Callback, unknown>();
-  const setClocks = (step: Step | undefined): string[] =>
+  const setClocks = (step: TestStep | undefined): string[] =>
     [...(step?.times ?? [])].flatMap(([clock, time]) => {
       if (!callbacks.includes(clock) || Object.is(times.get(clock), time)) return [];
       times.set(clock, time);
@@ -72,7 +76,7 @@ export function scriptOf(recording: Recording, count: number, ending: string): s
 }
 
 /** A whole test file: the body's placeholders get names, and its imports are declared. */
-export function fileOf(recording: Recording, comments: readonly string[], test: string): string {
+export function fileOf(recording: TestRecording, comments: readonly string[], test: string): string {
   const { syntax } = recording;
   const imports = new Map<string, Set<string>>();
   const names = new Map<string, string>();

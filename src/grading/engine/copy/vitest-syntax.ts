@@ -2,7 +2,7 @@
 import { accessor, literal } from '../../../kit/literal.ts';
 import { print } from '../../../kit/print.ts';
 import { deferredsOf, imported, isGlobalFunction, maxScriptSteps, settling, timeOf } from './recording.ts';
-import type { Assertion, Callback, Recording, Step, Syntax, Use } from './recording.ts';
+import type { Assertion, Callback, TestRecording, TestStep, Syntax, Use } from './recording.ts';
 
 const expect = imported('expect', 'vitest');
 
@@ -13,7 +13,7 @@ const devices = new Set(
 const reserved =
   'it world env cluster sent sentTo response responses failure delete new in import export default class case';
 
-function builtInCode(recording: Recording, value: object): string | undefined {
+function builtInCode(recording: TestRecording, value: object): string | undefined {
   if (isGlobalFunction(value)) return value.name;
   if (value instanceof Error && isGlobalFunction(value.constructor))
     return `new ${value.constructor.name}(${literal(value.message) ?? ''})`;
@@ -23,7 +23,7 @@ function builtInCode(recording: Recording, value: object): string | undefined {
   return sample && `expect.${name}(${name === 'anything' ? '' : sample})`;
 }
 
-function useCode(recording: Recording, subject: string, { kind, name, args }: Use): string | undefined {
+function useCode(recording: TestRecording, subject: string, { kind, name, args }: Use): string | undefined {
   const list = recording.argumentsOf(args);
   if (list === undefined) return undefined;
   const member = subject + accessor(name);
@@ -38,11 +38,11 @@ function useCode(recording: Recording, subject: string, { kind, name, args }: Us
 }
 
 /** The code of a step as an expression. */
-const expressionOf = ({ code = '', isAwaited, isSpread }: Step): string =>
+const expressionOf = ({ code = '', isAwaited, isSpread }: TestStep): string =>
   isAwaited ? `await ${code}` : isSpread ? `[...${code}]` : code;
 
 /** A stand-in that returns what the callback returned: a clock, deferreds, a constant, or a list or table. */
-function callbackCode(recording: Recording, callback: Callback): string | undefined {
+function callbackCode(recording: TestRecording, callback: Callback): string | undefined {
   const { ref, calls, readTime, deferreds } = callback;
   if (readTime) return `let ${timeOf(ref)};\nconst ${ref} = () => ${timeOf(ref)};`;
   const results = new Set(calls.map(({ result }) => result));
@@ -65,7 +65,7 @@ function callbackCode(recording: Recording, callback: Callback): string | undefi
   return `${spy}((...args) =>\n  new Map([\n${table}  ]).get(args.join()),\n);`;
 }
 
-function statementOf(step: Step, isReferenced: boolean): string {
+function statementOf(step: TestStep, isReferenced: boolean): string {
   const { outcome, response, ref, code = '' } = step;
   if (code === settling) return `await ${code};`;
   if (step.rejectsLater && !isReferenced) return `${code}.catch(() => {});`;
@@ -101,7 +101,11 @@ function withLoops(lines: readonly string[]): string[] {
 }
 
 /** Either the step was the function given to `toThrow`, or the suite caught its error and found none. */
-function throwsCode(recording: Recording, { code = '' }: Step, assertion: Assertion): string | undefined {
+function throwsCode(
+  recording: TestRecording,
+  { code = '' }: TestStep,
+  assertion: Assertion,
+): string | undefined {
   const args = recording.argumentsOf(assertion.args) ?? '';
   const subject = `${expect}(() => ${code})`;
   if (typeof assertion.actual === 'function') return `${subject}.${assertion.matcher}(${args});`;

@@ -1,6 +1,6 @@
 import { evaluateModule, type ModuleEnvironment } from '../modules.ts';
 import { currentRecording, recorded } from './current-recording.ts';
-import { imported, type Recording } from './recording.ts';
+import { imported, type TestRecording } from './recording.ts';
 
 /** The code that creates the workspace's fake for an option: `memoryStore()` or `new MemoryStore()` for `store`. */
 function fakeCode(environment: ModuleEnvironment, option: string): string | undefined {
@@ -30,6 +30,6 @@ export function fakeFor(option: string): string | undefined {
 }
 
 /** Whether the test has a fake and made a call reject. The fake would not, so the steps would be different. */
-export const hasInjectedFault = ({ fakes, callbacks }: Recording): boolean =>
+export const hasInjectedFault = ({ fakes, callbacks }: TestRecording): boolean =>
   [...fakes.values()].some((ref) => ref !== undefined) &&
   callbacks.some(({ calls }) => calls.some(({ result }) => result?.startsWith('Promise.reject(')));

@@ -4,7 +4,7 @@ import type { ClientRequest, Schedule } from '../../../kit/sim/schedule.ts';
 import type { Trace } from '../../../kit/sim/trace.ts';
 import type { Observation } from './assertions.ts';
 import { describedMessageChecks } from './described-messages.ts';
-import { imported, type RecordedCluster, type Recording } from './recording.ts';
+import { imported, type RecordedCluster, type TestRecording } from './recording.ts';
 import { scriptOf } from './script.ts';
 
 const maxRequests = 300;
@@ -67,7 +67,7 @@ function createCode({ nodes }: RecordedCluster, ids: readonly string[]): string 
  * `messageChecks` has one.
  */
 export function worldScript(
-  recording: Recording,
+  recording: TestRecording,
   recorded: RecordedCluster,
   { network, storage, budget }: Cluster,
   trace: Trace,

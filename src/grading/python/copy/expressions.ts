@@ -2,7 +2,7 @@
 import { withoutTestFiles, type Files } from '../../../domain/files.ts';
 import { isPlainObject, quote } from '../../../kit/literal.ts';
 import type { PythonJob } from '../../core/runtime.ts';
-import { imported, isGlobalFunction, type Recording, type Use } from '../../engine/copy/recording.ts';
+import { imported, isGlobalFunction, type TestRecording, type Use } from '../../engine/copy/recording.ts';
 import { pythonErrorName } from '../exceptions.ts';
 import { readVocabulary, topLevelNames, type Vocabulary } from '../wording/vocabulary.ts';
 
@@ -56,7 +56,7 @@ export class Expressions {
     this.vocabulary = readVocabulary(this.#files, declared);
   }
 
-  value(recording: Recording, value: unknown): string | undefined {
+  value(recording: TestRecording, value: unknown): string | undefined {
     let remaining = maxValues;
     const write = (item: unknown): string | undefined => {
       remaining -= 1;
@@ -71,7 +71,7 @@ export class Expressions {
     return write(value);
   }
 
-  use(recording: Recording, subject: string, { kind, name, args }: Use): string | undefined {
+  use(recording: TestRecording, subject: string, { kind, name, args }: Use): string | undefined {
     const member = this.vocabulary.nameOf(name);
     const write = (value: unknown): string | undefined => this.value(recording, value);
     if (member === '__len__') return `len(${subject})`;

@@ -3,7 +3,7 @@ import { literal } from '../../../kit/literal.ts';
 import { print } from '../../../kit/print.ts';
 import type { PythonJob } from '../../core/runtime.ts';
 import { deferredsOf, imported, isGlobalFunction, settling, timeOf } from '../../engine/copy/recording.ts';
-import type { Assertion, Callback, Recording, Step, Syntax } from '../../engine/copy/recording.ts';
+import type { Assertion, Callback, TestRecording, TestStep, Syntax } from '../../engine/copy/recording.ts';
 import { createNotation } from '../notation.ts';
 import { pythonPath } from '../request.ts';
 import { snakeCase } from '../wording/vocabulary.ts';
@@ -27,12 +27,12 @@ const operators: Record<string, string> = {
 
 const callsOf = (callback: string): string => `${callback}_calls`;
 
-const expressionOf = ({ code = '', isAwaited }: Step): string => (isAwaited ? `await ${code}` : code);
+const expressionOf = ({ code = '', isAwaited }: TestStep): string => (isAwaited ? `await ${code}` : code);
 
-const raising = (step: Step, errorName = ''): string =>
+const raising = (step: TestStep, errorName = ''): string =>
   `with ${importedModule('pytest')}.raises(${errorClassOf(errorName) ?? 'Exception'}):\n${indented(expressionOf(step))}`;
 
-function statementOf(step: Step, isReferenced: boolean): string {
+function statementOf(step: TestStep, isReferenced: boolean): string {
   const { outcome, ref, code = '', isAwaited } = step;
   if (code === settling) return `await ${code}`;
   // Unlike a promise, a coroutine does not start by itself, and can be awaited only once.
@@ -46,7 +46,7 @@ function statementOf(step: Step, isReferenced: boolean): string {
 }
 
 /** The statements with which a stand-in returns what the callback returned: by its arguments, or else in turn. */
-function resultLines(recording: Recording, callback: Callback): (string | undefined)[] {
+function resultLines(recording: TestRecording, callback: Callback): (string | undefined)[] {
   const { ref, calls, deferreds } = callback;
   const pending = deferredsOf(callback);
   if (deferreds > 0) return [`${pending}.append(${helper('Deferred')}())`, `return ${pending}[-1].promise`];
@@ -63,7 +63,7 @@ function resultLines(recording: Recording, callback: Callback): (string | undefi
   return [bracketed('return [', choices, `][${turn}]()`)];
 }
 
-function callbackCode(recording: Recording, callback: Callback, ending: string): string | undefined {
+function callbackCode(recording: TestRecording, callback: Callback, ending: string): string | undefined {
   const { ref, readTime, deferreds } = callback;
   if (readTime) return `def ${ref}():\n    return ${timeOf(ref)}\n`;
   const body = resultLines(recording, callback);
@@ -78,7 +78,7 @@ function callbackCode(recording: Recording, callback: Callback, ending: string):
 }
 
 function assertionCode(
-  recording: Recording,
+  recording: TestRecording,
   code: string,
   { actual, matcher, args }: Assertion,
 ): string | undefined {
@@ -100,7 +100,7 @@ function assertionCode(
 }
 
 /** Either the step was the function given to `toThrow`, or the suite caught its error and found none. */
-function throwsCode(step: Step, { matcher, args }: Assertion): string | undefined {
+function throwsCode(step: TestStep, { matcher, args }: Assertion): string | undefined {
   const expected = literal(args, { custom: (value) => (isGlobalFunction(value) ? value.name : undefined) });
   const errorName = /\b[A-Z]\w+Error\b/.exec(expected ?? '')?.[0];
   return matcher === 'toThrow' || errorName ? raising(step, errorName) : undefined;

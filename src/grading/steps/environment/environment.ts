@@ -1,11 +1,11 @@
 /** Records the test doubles around the learner's code: their state, and the calls to them. */
-import type { Entry, ObjectState, Step } from '../../../domain/steps/recording.ts';
+import type { Entry, ObjectState, RecordedStep } from '../../../domain/steps/recording.ts';
 import { plural, truncate } from '../../../domain/text.ts';
 import type { ShownCall } from '../../../kit/show.ts';
 import type { EnvironmentListener } from '../../../kit/step-hooks.ts';
 import { testCase, type TestCase } from '../../../kit/test-case.ts';
 import { inLanguage, wording } from '../../../kit/wording.ts';
-import type { Effect } from '../../programs/protocol.ts';
+import type { ProtocolEffect } from '../../programs/protocol.ts';
 import { guarded } from '../javascript/guard.ts';
 import { summarise } from '../javascript/heap.ts';
 import { snapshotLimits } from '../language.ts';
@@ -139,9 +139,9 @@ export class Environment implements EnvironmentListener {
   }
 
   /** The state of the doubles, and the objects that it refers to. */
-  read(pending: readonly Effect[] = []): Pick<Step, 'environment' | 'objects'> {
+  read(pending: readonly ProtocolEffect[] = []): Pick<RecordedStep, 'environment' | 'objects'> {
     const node = testCase.current.simulation?.sim.handling?.process.id;
-    const objects: Step['objects'] = {};
+    const objects: RecordedStep['objects'] = {};
     const environment = this.#shownDoubles(pending).map(({ name, read }): Entry => {
       const state = this.#largeMaps.get(name) ?? guarded(() => stateOf(read()), '(not recorded)');
       if (typeof state === 'string') return [name, state];
@@ -153,7 +153,7 @@ export class Environment implements EnvironmentListener {
     return { environment: environment.length > 0 ? environment : undefined, objects };
   }
 
-  #shownDoubles(pending: readonly Effect[]): Double[] {
+  #shownDoubles(pending: readonly ProtocolEffect[]): Double[] {
     const sim = testCase.current.simulation?.sim;
     const ofNode = Object.entries(sim ? nodeState(sim, pending) : {});
     const groups = [...(this.#doubles.get(testCase.current)?.values() ?? [])];

@@ -1,11 +1,11 @@
-import type { Simulation } from '../../../kit/sim/engine/simulation.ts';
+import type { ClusterSimulation } from '../../../kit/sim/engine/simulation.ts';
 import type { PlainData } from '../../../kit/sim/plain.ts';
-import type { Effect } from '../../programs/protocol.ts';
+import type { ProtocolEffect } from '../../programs/protocol.ts';
 
 /** The clock, timers and disk of the node whose handler is running, after the `pending` effects. */
 export function nodeState(
-  { handling, clock }: Simulation,
-  pending: readonly Effect[],
+  { handling, clock }: ClusterSimulation,
+  pending: readonly ProtocolEffect[],
 ): Record<string, unknown> {
   if (!handling) return {};
   const { process } = handling;

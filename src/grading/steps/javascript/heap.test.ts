@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { snapshotLimits } from '../language.ts';
-import { Heap } from './heap.ts';
+import { HeapReader } from './heap.ts';
 
 it('records a long array’s last item, and those whose index is in a variable', () => {
-  const heap = new Heap();
+  const heap = new HeapReader();
   const doubles = Array.from({ length: 300 }, (_, index) => 2 * index);
   for (const variable of [doubles, 150, 7, 300, -1, 60.5, 75, 150]) heap.add(variable);
   const [state] = Object.values(heap.read());

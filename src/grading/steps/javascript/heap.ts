@@ -1,7 +1,7 @@
 import { isItem, type Entry, type ObjectState, type Value } from '../../../domain/steps/recording.ts';
 import { truncate } from '../../../domain/text.ts';
 import { snapshotLimits } from '../language.ts';
-import { inspect, itemOf, type Contents, type Member } from './inspect.ts';
+import { inspect, itemOf, type ObjectContents, type Member } from './inspect.ts';
 
 /** An object keeps its reference for the whole run. */
 const refs = new WeakMap<object, number>();
@@ -14,8 +14,8 @@ function refOf(object: object): number {
 }
 
 /** The objects of one snapshot. They are read breadth first, so the limit drops those furthest from a variable. */
-export class Heap {
-  readonly #found = new Map<unknown, Contents>();
+export class HeapReader {
+  readonly #found = new Map<unknown, ObjectContents>();
   /** The integers in variables, which may be indices. */
   readonly #indices = new Set<number>();
 
@@ -75,7 +75,7 @@ export function summarise(value: unknown, depth = 0): string {
   return truncate(enclose(contents, parts.join(', ')), snapshotLimits.text);
 }
 
-function enclose({ kind, name }: Contents, text: string): string {
+function enclose({ kind, name }: ObjectContents, text: string): string {
   if (kind === 'array') return `[${text}]`;
   const padded = text === '' || text === '…' ? text : ` ${text} `;
   return `${name} {${padded}}`.trimStart();

@@ -19,7 +19,7 @@ const typedArray = getPrototypeOf(Uint8Array.prototype) as object;
 export type Member = [key: string | { value: unknown }, value: unknown];
 
 /** One level of an object. `size` also counts the members that are left out. */
-export interface Contents extends Pick<ObjectState, 'kind' | 'name'> {
+export interface ObjectContents extends Pick<ObjectState, 'kind' | 'name'> {
   members: Member[];
   size: number;
   /** How many of a collection's members are fields of its subclass. */
@@ -32,7 +32,7 @@ export interface Contents extends Pick<ObjectState, 'kind' | 'name'> {
 export const labels = new WeakMap<object, string>();
 
 /** The contents of a value, or its text if it has none to show. */
-export function inspect(value: unknown): Contents | string {
+export function inspect(value: unknown): ObjectContents | string {
   if (typeof value === 'string') return quote(value);
   if (typeof value === 'number' && value !== 0) return String(value);
   if (Object(value) !== value) return truncate(printJavaScript(value), snapshotLimits.text);
@@ -80,7 +80,7 @@ function authorOf(callable: object): Author {
   return author;
 }
 
-function inspectObject(object: object): Contents | string {
+function inspectObject(object: object): ObjectContents | string {
   if (typeof object === 'function') return `function ${nameOf(object)}`.trim();
   if (object === globalThis) return 'globalThis';
   if (object instanceof Error) return inspectError(object);
@@ -98,7 +98,7 @@ function inspectObject(object: object): Contents | string {
 }
 
 /** Its value counts as left out until it is known. */
-function promiseContents(promise: Promise<unknown>): Contents {
+function promiseContents(promise: Promise<unknown>): ObjectContents {
   const fulfilment = fulfilmentOf(promise);
   return {
     kind: 'object',
@@ -108,7 +108,7 @@ function promiseContents(promise: Promise<unknown>): Contents {
   };
 }
 
-function collectionOf(object: object, name: string): Contents | undefined {
+function collectionOf(object: object, name: string): ObjectContents | undefined {
   if (object instanceof Map) {
     const entries = firstOf<[unknown, unknown]>(Map.prototype.entries.call(object));
     const members = entries.map(([key, value]): Member => [{ value: key }, value]);
@@ -133,7 +133,7 @@ function firstOf<T>(items: Iterable<T>): T[] {
 }
 
 /** Adds an object's fields, private ones too, but not its getters. */
-function withFields({ kind, name, members, size }: Contents, object: object): Contents {
+function withFields({ kind, name, members, size }: ObjectContents, object: object): ObjectContents {
   const keys = ownKeys(object).filter((key) => kind !== 'array' || !/^(?:\d+|length)$/.test(String(key)));
   const unread = keys.splice(snapshotLimits.entries);
   const fields: Member[] = [];
@@ -148,7 +148,7 @@ function withFields({ kind, name, members, size }: Contents, object: object): Co
 }
 
 /** An object that consists mostly of the test's functions is a test double or a node's env. It shows only settings and storage. */
-function withoutInternals(contents: Contents): Contents | string {
+function withoutInternals(contents: ObjectContents): ObjectContents | string {
   const { members } = contents;
   const methods = members.filter(([, value]) => typeof value === 'function' && authorOf(value) === 'test');
   if (methods.length < 2 || 2 * methods.length < members.length) return contents;
@@ -162,7 +162,7 @@ function withoutInternals(contents: Contents): Contents | string {
 const errorClasses = [RangeError, TypeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
 
 /** An error is text, unless the learner's class gives it fields. */
-function inspectError(error: Error): Contents | string {
+function inspectError(error: Error): ObjectContents | string {
   const summary = errorText(error);
   const constructor = classOf(error);
   if (!constructor || authorOf(constructor) !== 'learner') return summary;
@@ -190,7 +190,7 @@ function errorText(error: Error): string {
   return truncate(withoutInstrumentation(text), snapshotLimits.text);
 }
 
-function httpContents(object: object): Contents | undefined {
+function httpContents(object: object): ObjectContents | undefined {
   const name = ownValue(getPrototypeOf(object) as object, Symbol.toStringTag);
   if (name === 'Headers') {
     const headers = headersIn(object);

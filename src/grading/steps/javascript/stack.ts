@@ -1,7 +1,7 @@
 /** Reads the variables of the running functions. */
 import type { Declaration, Entry, Frame } from '../../../domain/steps/recording.ts';
 import { snapshotLimits, type Snapshot } from '../language.ts';
-import type { Heap } from './heap.ts';
+import type { HeapReader } from './heap.ts';
 
 type Reader = [
   name: string,
@@ -16,14 +16,17 @@ type Reader = [
 export type Scope = (() => Reader[]) | false;
 
 /** A function at one of its lines. */
-export interface Place extends Omit<Frame, 'variables' | 'declarations'> {
+export interface CodePlace extends Omit<Frame, 'variables' | 'declarations'> {
   scope: Scope;
   /** Where it was called, or registered as a callback. */
-  origin: Place | undefined;
+  origin: CodePlace | undefined;
 }
 
 /** `running` is innermost first. The functions that started the outermost one are added. */
-export function readStack(running: readonly Place[], heap: Heap): Pick<Snapshot, 'stack' | 'omittedFrames'> {
+export function readStack(
+  running: readonly CodePlace[],
+  heap: HeapReader,
+): Pick<Snapshot, 'stack' | 'omittedFrames'> {
   const limit = snapshotLimits.frames;
   const places = [...running];
   const omitted = places.splice(limit - 1, places.length - limit);
@@ -33,7 +36,7 @@ export function readStack(running: readonly Place[], heap: Heap): Pick<Snapshot,
   return { stack, omittedFrames: omitted.length || undefined };
 }
 
-function readFrame(place: Place, heap: Heap): Frame {
+function readFrame(place: CodePlace, heap: HeapReader): Frame {
   const { scope: readers, origin: _, ...frame } = place;
   const variables: Entry[] = [];
   const declarations: Declaration[] = [];

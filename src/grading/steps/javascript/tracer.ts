@@ -1,11 +1,11 @@
 /** The functions that instrumented code calls: see `instrument.ts`. */
-import type { Step } from '../../../domain/steps/recording.ts';
+import type { RecordedStep } from '../../../domain/steps/recording.ts';
 import { snapshotLimits, type Snapshot, type StepRecorder, type TracedCall } from '../language.ts';
 import { refuseWhileReading } from './guard.ts';
-import { Heap, summarise } from './heap.ts';
+import { HeapReader, summarise } from './heap.ts';
 import { classNameOf } from './inspect.ts';
 import { fulfilmentOf, isPromise, resolveWith, type Completion } from './promises.ts';
-import { readStack, type Place, type Scope } from './stack.ts';
+import { readStack, type CodePlace, type Scope } from './stack.ts';
 import type { PromiseOrigin } from './syntax.ts';
 
 type Methods = Partial<Record<string | symbol, (...args: unknown[]) => unknown>>;
@@ -17,7 +17,7 @@ const maxDepth = 500;
 let top: TracedFrame | undefined;
 let frameCount = 0;
 /** The call that registered the callback which is starting. */
-let continued: { call: TracedCall; origin: Place | undefined } | undefined;
+let continued: { call: TracedCall; origin: CodePlace | undefined } | undefined;
 /** How often code has started or resumed on an empty stack: in all, and up to each call's latest snapshot. */
 let turn = 0;
 const turns = new WeakMap<TracedCall, number>();
@@ -81,7 +81,7 @@ class TracedFrame {
   /** The call that its steps belong to. A generator's is that of the frame which resumed it. */
   #call: TracedCall | undefined;
   #caller: TracedFrame | undefined;
-  readonly #origin: Place | undefined;
+  readonly #origin: CodePlace | undefined;
   #depth = 0;
   #isRunning = false;
   #line: number;
@@ -276,15 +276,15 @@ class TracedFrame {
     return wrapper;
   }
 
-  #report(kind: Step['kind'], isLast: boolean): void {
+  #report(kind: RecordedStep['kind'], isLast: boolean): void {
     const call = this.#call;
     if (!call?.needsSteps || this.#depth > maxDepth) return;
     this.#isLineRecorded = call.step(kind, this.#file, this.#line, isLast);
     if (this.#isLineRecorded) call.record(this.#snapshot(kind, call));
   }
 
-  #snapshot(kind: Step['kind'], call: TracedCall): Snapshot {
-    const heap = new Heap();
+  #snapshot(kind: RecordedStep['kind'], call: TracedCall): Snapshot {
+    const heap = new HeapReader();
     const result = kind === 'return' || kind === 'throw' ? heap.add(this.#result) : undefined;
     const running = [this.#place()];
     for (let frame = this.#caller; frame; frame = frame.#caller) running.push(frame.#place());
@@ -299,7 +299,7 @@ class TracedFrame {
     };
   }
 
-  #place(): Place {
+  #place(): CodePlace {
     return {
       id: this.id,
       name: this.#name,

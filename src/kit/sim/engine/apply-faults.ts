@@ -1,5 +1,5 @@
 import type { Fault } from '../fault.ts';
-import type { LinkFaults, Network } from './network.ts';
+import type { LinkFaults, ClusterNetwork } from './network.ts';
 import type { NodeProcess } from './node-process.ts';
 
 /** Whether a fault blocks messages from one node to another. */
@@ -38,7 +38,7 @@ const applyToProcess = (process: NodeProcess, faults: readonly Fault[], now: num
  */
 export const applyFaults = (
   faults: readonly Fault[],
-  network: Network,
+  network: ClusterNetwork,
   processes: readonly NodeProcess[],
   now: number,
 ): void => {

@@ -1,10 +1,10 @@
 import { runTask } from './run-task.ts';
 import { copyPlain } from '../plain.ts';
-import type { Incarnation, NodeProcess, Task } from './node-process.ts';
-import { failOverBudget, type Simulation } from './simulation.ts';
+import type { Incarnation, NodeProcess, NodeTask } from './node-process.ts';
+import { failOverBudget, type ClusterSimulation } from './simulation.ts';
 import type { DropReason } from '../trace.ts';
 
-const drop = ({ clock, recorder }: Simulation, task: Task, reason: DropReason): void => {
+const drop = ({ clock, recorder }: ClusterSimulation, task: NodeTask, reason: DropReason): void => {
   const at = clock.now();
   if (task.kind === 'deliver') recorder.trace?.add({ at, kind: 'drop', cause: task.cause, reason });
   if (task.kind === 'request')
@@ -17,7 +17,7 @@ const drop = ({ clock, recorder }: Simulation, task: Task, reason: DropReason): 
 };
 
 /** The client's operation starts now, even if the node handles it later. */
-const recordRequest = ({ clock, recorder }: Simulation, { process, data, cause }: Task): void => {
+const recordRequest = ({ clock, recorder }: ClusterSimulation, { process, data, cause }: NodeTask): void => {
   const request = copyPlain(data, 'a request');
   const operation = {
     node: process.id,
@@ -31,7 +31,7 @@ const recordRequest = ({ clock, recorder }: Simulation, { process, data, cause }
 };
 
 /** Drops the task and returns false if its link is cut or its node is down. */
-const admit = (sim: Simulation, task: Task): boolean => {
+const admit = (sim: ClusterSimulation, task: NodeTask): boolean => {
   const { kind, from, process } = task;
   if (from && !task.deferred && sim.network.link(from.index, process.index).cut) drop(sim, task, 'cut');
   else if (!process.incarnation && kind !== 'start') drop(sim, task, 'down');
@@ -40,7 +40,7 @@ const admit = (sim: Simulation, task: Task): boolean => {
 };
 
 /** Defers the task and returns true if its node is paused or slow. */
-const deferIfNeeded = (sim: Simulation, task: Task): boolean => {
+const deferIfNeeded = (sim: ClusterSimulation, task: NodeTask): boolean => {
   const { process } = task;
   if (process.paused) process.waiting.push(task);
   else if (process.lag > 0 && !task.deferred) {
@@ -57,7 +57,10 @@ const startIncarnation = (process: NodeProcess): Incarnation | undefined => {
   return (process.incarnation = { process, instance: undefined });
 };
 
-const traceTask = ({ clock, recorder }: Simulation, { kind, process, data, cause }: Task): void => {
+const traceTask = (
+  { clock, recorder }: ClusterSimulation,
+  { kind, process, data, cause }: NodeTask,
+): void => {
   const at = clock.now();
   const node = process.id;
   if (kind === 'start')
@@ -67,7 +70,7 @@ const traceTask = ({ clock, recorder }: Simulation, { kind, process, data, cause
 };
 
 /** Drops, defers or runs a task that is due. */
-export const dispatch = (sim: Simulation, task: Task): void => {
+export const dispatch = (sim: ClusterSimulation, task: NodeTask): void => {
   const { process, kind } = task;
   if (task.cancelled || !admit(sim, task)) return;
   if (kind === 'request' && !task.deferred) recordRequest(sim, task);

@@ -5,7 +5,7 @@ import { crash } from './fault-injection.ts';
 import type { Env } from '../node.ts';
 import { copyPlain, type PlainData } from '../plain.ts';
 import type { Incarnation, NodeProcess } from './node-process.ts';
-import { enqueueTask, failOverBudget, processOf, type Simulation } from './simulation.ts';
+import { enqueueTask, failOverBudget, processOf, type ClusterSimulation } from './simulation.ts';
 import type { Effect } from '../trace.ts';
 
 const { freeze } = Object;
@@ -23,20 +23,20 @@ const outOfTurnError = (incarnation: Incarnation): Error => {
 };
 
 /** Checks that the node is the one running, and charges one step to the budget. */
-const beginAction = (sim: Simulation, incarnation: Incarnation): void => {
+const beginAction = (sim: ClusterSimulation, incarnation: Incarnation): void => {
   if (sim.running !== incarnation) throw outOfTurnError(incarnation);
   if (sim.recorder.spendStep()) return;
   failOverBudget(sim);
   stop(sim);
 };
 
-const stop = (sim: Simulation): never => {
+const stop = (sim: ClusterSimulation): never => {
   sim.running = undefined;
   throw STOP;
 };
 
 /** Counts an externally visible effect towards a pending `midway` crash. */
-const crashIfDue = (sim: Simulation, { process }: Incarnation, after: Effect): void => {
+const crashIfDue = (sim: ClusterSimulation, { process }: Incarnation, after: Effect): void => {
   const { pendingCrash } = process;
   if (!pendingCrash || --pendingCrash.effects > 0) return;
   crash(sim, { process, ...pendingCrash, after });
@@ -50,7 +50,7 @@ const requireName = (what: string, name: unknown): string => {
 };
 
 const transmit = (
-  sim: Simulation,
+  sim: ClusterSimulation,
   from: NodeProcess,
   process: NodeProcess,
   data: PlainData,
@@ -70,7 +70,7 @@ const transmit = (
   }
 };
 
-const send = (sim: Simulation, incarnation: Incarnation, to: string, message: unknown): void => {
+const send = (sim: ClusterSimulation, incarnation: Incarnation, to: string, message: unknown): void => {
   const target = processOf(sim, to);
   const data = copyPlain(message, 'a message');
   beginAction(sim, incarnation);
@@ -83,7 +83,7 @@ const send = (sim: Simulation, incarnation: Incarnation, to: string, message: un
   crashIfDue(sim, incarnation, 'send');
 };
 
-const setTimer = (sim: Simulation, incarnation: Incarnation, timer: unknown, ms: unknown): void => {
+const setTimer = (sim: ClusterSimulation, incarnation: Incarnation, timer: unknown, ms: unknown): void => {
   const name = requireName('the name of a timer', timer);
   if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity))
     throw new RangeError(`a timer's delay must be 0 ms or more, not ${print(ms)}`);
@@ -96,7 +96,7 @@ const setTimer = (sim: Simulation, incarnation: Incarnation, timer: unknown, ms:
   process.timers.set(name, enqueueTask(sim, due, { kind: 'timer', process, data: name, cause }));
 };
 
-const clearTimer = (sim: Simulation, incarnation: Incarnation, name: string): void => {
+const clearTimer = (sim: ClusterSimulation, incarnation: Incarnation, name: string): void => {
   beginAction(sim, incarnation);
   const { process } = incarnation;
   if (!process.timers.has(name)) return;
@@ -104,7 +104,7 @@ const clearTimer = (sim: Simulation, incarnation: Incarnation, name: string): vo
   sim.recorder.trace?.add({ at: sim.clock.now(), node: process.id, kind: 'clear-timer', name });
 };
 
-const write = (sim: Simulation, incarnation: Incarnation, name: unknown, value: unknown): void => {
+const write = (sim: ClusterSimulation, incarnation: Incarnation, name: unknown, value: unknown): void => {
   const key = requireName('a storage key', name);
   const data = value === undefined ? undefined : copyPlain(value, 'a stored value');
   beginAction(sim, incarnation);
@@ -114,7 +114,7 @@ const write = (sim: Simulation, incarnation: Incarnation, name: unknown, value: 
   crashIfDue(sim, incarnation, 'write');
 };
 
-const sync = (sim: Simulation, incarnation: Incarnation): void => {
+const sync = (sim: ClusterSimulation, incarnation: Incarnation): void => {
   beginAction(sim, incarnation);
   incarnation.process.disk.sync();
   sim.recorder.trace?.add({ at: sim.clock.now(), node: incarnation.process.id, kind: 'sync' });
@@ -124,13 +124,13 @@ const sync = (sim: Simulation, incarnation: Incarnation): void => {
 /**
  * Also allowed outside handlers: a test may call a getter of a running node, and the getter may read storage.
  */
-const read = (sim: Simulation, incarnation: Incarnation, key: string): unknown => {
+const read = (sim: ClusterSimulation, incarnation: Incarnation, key: string): unknown => {
   if ((sim.running ?? incarnation.process.incarnation) !== incarnation) throw outOfTurnError(incarnation);
   const value = incarnation.process.disk.get(key);
   return value === undefined ? undefined : copyPlain(value, 'a stored value');
 };
 
-const reply = (sim: Simulation, incarnation: Incarnation, number: number, response: unknown): void => {
+const reply = (sim: ClusterSimulation, incarnation: Incarnation, number: number, response: unknown): void => {
   const result = copyPlain(response, 'a reply');
   beginAction(sim, incarnation);
   const { process } = incarnation;
@@ -144,7 +144,7 @@ const reply = (sim: Simulation, incarnation: Incarnation, number: number, respon
 };
 
 /** Creates a node's only interface to the simulation. It is frozen and exposes no internal state. */
-export const createEnv = (sim: Simulation, incarnation: Incarnation): Env => {
+export const createEnv = (sim: ClusterSimulation, incarnation: Incarnation): Env => {
   const { process } = incarnation;
   const peers = sim.processes.filter((other) => other !== process).map(({ id }) => id);
   const storage: Env['storage'] = {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { random } from '../../random.ts';
-import { EventQueue, type Scheduled } from './event-queue.ts';
+import { ClusterEventQueue, type Scheduled } from './event-queue.ts';
 
 it('pops items by time, and by order at equal times', () => {
   const rng = random(1);
-  const queue = new EventQueue<Scheduled>();
+  const queue = new ClusterEventQueue<Scheduled>();
   const waiting: Scheduled[] = [];
   const inOrder = (a: Scheduled, b: Scheduled) => a.at - b.at || a.order - b.order;
   for (let order = 0; order < 2_000; order++) {

@@ -7,7 +7,7 @@ export interface Scheduled {
 const precedes = (a: Scheduled, b: Scheduled): boolean => a.at < b.at || (a.at === b.at && a.order < b.order);
 
 /** A priority queue of scheduled items, earliest first. It is a binary heap: push and pop take O(log n). */
-export class EventQueue<T extends Scheduled> {
+export class ClusterEventQueue<T extends Scheduled> {
   readonly #heap: T[] = [];
 
   /** The earliest item, without removing it. */

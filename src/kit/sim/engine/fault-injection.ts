@@ -2,11 +2,11 @@ import { stepHooks } from '../../step-hooks.ts';
 import { applyFaults } from './apply-faults.ts';
 import { endOf, type Crash, type Fault } from '../fault.ts';
 import type { NodeProcess } from './node-process.ts';
-import { enqueueTask, enqueueAction, processOf, type Simulation } from './simulation.ts';
+import { enqueueTask, enqueueAction, processOf, type ClusterSimulation } from './simulation.ts';
 import type { Effect } from '../trace.ts';
 
 /** Crashes the node if it is running. It loses its memory, timers and unsynced writes. */
-export const crash = (sim: Simulation, { process, fault, order, after }: CrashDetails): void => {
+export const crash = (sim: ClusterSimulation, { process, fault, order, after }: CrashDetails): void => {
   const at = sim.clock.now();
   process.pendingCrash = undefined;
   process.activeCrashes.add(fault);
@@ -30,12 +30,12 @@ interface CrashDetails {
   readonly after?: Effect;
 }
 
-const recover = (sim: Simulation, process: NodeProcess, fault: Crash): void => {
+const recover = (sim: ClusterSimulation, process: NodeProcess, fault: Crash): void => {
   process.activeCrashes.delete(fault);
   if (!process.incarnation) enqueueTask(sim, sim.clock.now(), { kind: 'start', process });
 };
 
-const beginCrash = (sim: Simulation, fault: Crash, order: number): void => {
+const beginCrash = (sim: ClusterSimulation, fault: Crash, order: number): void => {
   const process = processOf(sim, fault.node);
   if (!fault.midway) return crash(sim, { process, fault, order });
   const pendingCrash = { fault, order, effects: fault.midway.after };
@@ -45,7 +45,7 @@ const beginCrash = (sim: Simulation, fault: Crash, order: number): void => {
   });
 };
 
-const resume = (sim: Simulation, process: NodeProcess): void => {
+const resume = (sim: ClusterSimulation, process: NodeProcess): void => {
   const now = sim.clock.now();
   sim.recorder.trace?.add({ at: now, node: process.id, kind: 'resume' });
   for (const task of process.waiting.splice(0)) {
@@ -57,7 +57,7 @@ const resume = (sim: Simulation, process: NodeProcess): void => {
 };
 
 const setActiveFaults = (
-  sim: Simulation,
+  sim: ClusterSimulation,
   faults: readonly Fault[],
   eventKind: 'fault' | 'heal',
   changed: Fault,
@@ -75,7 +75,7 @@ const setActiveFaults = (
 };
 
 /** Activates a fault and schedules its end. Each fault reserves three consecutive `order` values. */
-export const beginFault = (sim: Simulation, fault: Fault, order: number): void => {
+export const beginFault = (sim: ClusterSimulation, fault: Fault, order: number): void => {
   if (fault.kind === 'crash') return beginCrash(sim, fault, order);
   setActiveFaults(sim, [...sim.faults, fault], 'fault', fault);
   enqueueAction(sim, endOf(fault), order, () => {

@@ -56,7 +56,7 @@ export const drawLatency = ({ low, high, shape }: Latency, u: number): number =>
  * the same amount of numbers, so removing a fault from a schedule does not change what happens to other
  * messages.
  */
-export class Network {
+export class ClusterNetwork {
   linkFaults: LinkFaults = { loss: 0, duplication: 0, delay: 0 };
   readonly #nodes: readonly string[];
   readonly #options: Required<NetworkOptions>;

@@ -90,7 +90,7 @@ class NodeDisk {
 }
 
 /** An event for a node to handle. All kinds have the same shape, to keep the hot event loop monomorphic. */
-export interface Task extends Scheduled {
+export interface NodeTask extends Scheduled {
   readonly kind: 'start' | 'deliver' | 'timer' | 'request';
   readonly process: NodeProcess;
   /** The sender of a message. */
@@ -104,7 +104,7 @@ export interface Task extends Scheduled {
   cancelled: boolean;
 }
 
-/** A node from one start to the next crash. It can act only while it is `Simulation.running`. */
+/** A node from one start to the next crash. It can act only while it is `ClusterSimulation.running`. */
 export interface Incarnation {
   readonly process: NodeProcess;
   instance: SimNode | undefined;
@@ -123,7 +123,7 @@ export class NodeProcess {
   incarnations = 0;
   /** The last observed state. */
   state: PlainData | undefined;
-  readonly timers = new Map<string, Task>();
+  readonly timers = new Map<string, NodeTask>();
   /** Client operations that await a response, by request number. */
   readonly pendingRequests = new Map<number, Operation>();
   /** The node restarts when all of these have ended. */
@@ -132,7 +132,7 @@ export class NodeProcess {
   pendingCrash: { readonly fault: Crash; readonly order: number; effects: number } | undefined;
   paused = false;
   /** The tasks that arrived while the node was paused. */
-  waiting: Task[] = [];
+  waiting: NodeTask[] = [];
   lag = 0;
   handled = 0;
   sent = 0;

@@ -16,7 +16,7 @@ class Tracer {
 }
 
 /** Records a run: always its history, and every event if a trace was requested. */
-export class Recorder {
+export class ClusterRecorder {
   steps = 0;
   /** Set when the run ends early. */
   failure: Violation | undefined;

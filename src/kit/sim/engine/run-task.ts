@@ -2,8 +2,8 @@ import { print } from '../../print.ts';
 import { createEnv } from './env.ts';
 import type { Cluster, SimNode } from '../node.ts';
 import { copyPlain, samePlain, type PlainData } from '../plain.ts';
-import type { Incarnation, NodeProcess, Task } from './node-process.ts';
-import type { Simulation } from './simulation.ts';
+import type { Incarnation, NodeProcess, NodeTask } from './node-process.ts';
+import type { ClusterSimulation } from './simulation.ts';
 import { inLanguage } from '../../wording.ts';
 
 const { apply, defineProperty } = Reflect;
@@ -16,7 +16,7 @@ const requireMethod = (instance: SimNode, method: keyof SimNode): Required<SimNo
   return instance as Required<SimNode>;
 };
 
-const startNode = (sim: Simulation, incarnation: Incarnation): unknown => {
+const startNode = (sim: ClusterSimulation, incarnation: Incarnation): unknown => {
   const instance = sim.cluster.create(createEnv(sim, incarnation));
   if (typeof instance !== 'object' || instance === null)
     throw new TypeError(`${print(instance)} is not a node`);
@@ -26,7 +26,11 @@ const startNode = (sim: Simulation, incarnation: Incarnation): unknown => {
   return has(instance, 'start') ? requireMethod(instance, 'start').start() : undefined;
 };
 
-const handle = (sim: Simulation, incarnation: Incarnation, { kind, from, data, cause }: Task): unknown => {
+const handle = (
+  sim: ClusterSimulation,
+  incarnation: Incarnation,
+  { kind, from, data, cause }: NodeTask,
+): unknown => {
   const instance = incarnation.instance as SimNode;
   switch (kind) {
     case 'start':
@@ -52,7 +56,10 @@ const withoutHarnessFields = ({ harnessFields }: Cluster, state: PlainData): Pla
   return Object.fromEntries(Object.entries(state).filter(([field]) => !harnessFields.includes(field)));
 };
 
-const observeState = ({ cluster, clock, recorder }: Simulation, { process, instance }: Incarnation): void => {
+const observeState = (
+  { cluster, clock, recorder }: ClusterSimulation,
+  { process, instance }: Incarnation,
+): void => {
   if (!cluster.observe) return;
   const observed = cluster.observe(instance as SimNode);
   if (samePlain(observed, process.state)) return;
@@ -72,7 +79,7 @@ const describeMessage = (message: unknown): string => {
   return typeof type === 'string' ? type : print(message);
 };
 
-const describeTask = ({ kind, from, data, process }: Task): string => {
+const describeTask = ({ kind, from, data, process }: NodeTask): string => {
   if (kind === 'start') return process.incarnations > 1 ? 'while restarting' : 'while starting';
   if (kind === 'timer') return `while handling timer ${print(data)}`;
   return `while handling ${describeMessage(data)} from ${from?.id ?? 'a client'}`;
@@ -103,7 +110,12 @@ const mistakes: readonly [error: RegExp, action: string][] = [
   [/^ProtocolError: /, 'broke the node protocol'],
 ];
 
-const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, error: unknown): void => {
+const fail = (
+  { recorder, clock }: ClusterSimulation,
+  { id }: NodeProcess,
+  task: NodeTask,
+  error: unknown,
+): void => {
   const at = clock.now();
   const printed = print(error);
   const [errorName = '', action = inLanguage('threw', 'raised')] =
@@ -116,7 +128,7 @@ const fail = ({ recorder, clock }: Simulation, { id }: NodeProcess, task: Task, 
 };
 
 /** Runs a node's handler for a task and records the resulting state. An exception fails the run. */
-export const runTask = (sim: Simulation, incarnation: Incarnation, task: Task): void => {
+export const runTask = (sim: ClusterSimulation, incarnation: Incarnation, task: NodeTask): void => {
   sim.running = incarnation;
   sim.handling = task;
   try {

@@ -2,11 +2,11 @@ import { internalClock, type VirtualClock } from '../../clock.ts';
 import { print } from '../../print.ts';
 import { random } from '../../random.ts';
 import type { Fault } from '../fault.ts';
-import { Recorder } from './recorder.ts';
-import { Network } from './network.ts';
+import { ClusterRecorder } from './recorder.ts';
+import { ClusterNetwork } from './network.ts';
 import type { Cluster } from '../node.ts';
-import { NodeProcess, type Incarnation, type Task } from './node-process.ts';
-import { EventQueue, type Scheduled } from './event-queue.ts';
+import { NodeProcess, type Incarnation, type NodeTask } from './node-process.ts';
+import { ClusterEventQueue, type Scheduled } from './event-queue.ts';
 import type { Schedule } from '../schedule.ts';
 
 /** An action that the schedule causes, such as the start or end of a fault. */
@@ -16,20 +16,20 @@ export interface ScheduledAction extends Scheduled {
 }
 
 /** The mutable state that the engine's functions share. */
-export interface Simulation {
+export interface ClusterSimulation {
   readonly cluster: Cluster;
   readonly clock: VirtualClock;
-  readonly queue: EventQueue<Task | ScheduledAction>;
-  readonly network: Network;
+  readonly queue: ClusterEventQueue<NodeTask | ScheduledAction>;
+  readonly network: ClusterNetwork;
   readonly processes: readonly NodeProcess[];
   readonly byId: ReadonlyMap<string, NodeProcess>;
-  readonly recorder: Recorder;
+  readonly recorder: ClusterRecorder;
   /** The active faults, except crashes. */
   faults: readonly Fault[];
   /** The node whose handler is running. */
   running: Incarnation | undefined;
   /** The task whose handler is running. Unlike `running`, it is not set while the node is observed. */
-  handling: Task | undefined;
+  handling: NodeTask | undefined;
   /** The next tie-breaker: events due at the same time run in the order in which they were created. */
   order: number;
 }
@@ -41,18 +41,18 @@ export const createSimulation = (
   cluster: Cluster,
   { seed, nodes }: Schedule,
   traced: boolean,
-): Simulation => {
+): ClusterSimulation => {
   const rng = random(seed);
   const writesThrough = cluster.storage !== 'buffered';
   const processes = nodes.map((id, i) => new NodeProcess(id, i, writesThrough, rng.fork(`node ${id}`)));
   return {
     cluster,
     clock: internalClock(),
-    queue: new EventQueue<Task | ScheduledAction>(),
-    network: new Network(nodes, cluster.network ?? {}, rng.fork('network')),
+    queue: new ClusterEventQueue<NodeTask | ScheduledAction>(),
+    network: new ClusterNetwork(nodes, cluster.network ?? {}, rng.fork('network')),
     processes,
     byId: new Map(processes.map((process) => [process.id, process])),
-    recorder: new Recorder(traced, cluster.budget ?? DEFAULT_BUDGET),
+    recorder: new ClusterRecorder(traced, cluster.budget ?? DEFAULT_BUDGET),
     faults: [],
     running: undefined,
     handling: undefined,
@@ -61,20 +61,26 @@ export const createSimulation = (
 };
 
 /** Throws a RangeError if there is no such node. */
-export const processOf = ({ byId }: Simulation, id: unknown): NodeProcess => {
+export const processOf = ({ byId }: ClusterSimulation, id: unknown): NodeProcess => {
   const process = typeof id === 'string' ? byId.get(id) : undefined;
   if (!process) throw new RangeError(`there is no node ${print(id)}`);
   return process;
 };
 
 /** `order` breaks ties between events at the same time. An action at Infinity never happens. */
-export const enqueueAction = ({ queue }: Simulation, at: number, order: number, act: () => void): void => {
+export const enqueueAction = (
+  { queue }: ClusterSimulation,
+  at: number,
+  order: number,
+  act: () => void,
+): void => {
   if (at < Infinity) queue.push({ kind: 'planned', at, order, act });
 };
 
-type NewTask = Pick<Task, 'kind' | 'process'> & Partial<Pick<Task, 'from' | 'data' | 'cause' | 'order'>>;
+type NewTask = Pick<NodeTask, 'kind' | 'process'> &
+  Partial<Pick<NodeTask, 'from' | 'data' | 'cause' | 'order'>>;
 
-export const enqueueTask = (sim: Simulation, at: number, task: NewTask): Task => {
+export const enqueueTask = (sim: ClusterSimulation, at: number, task: NewTask): NodeTask => {
   const { kind, process, from, data, cause = -1, order = sim.order++ } = task;
   const due = { at, order, kind, process, from, data, cause, deferred: false, cancelled: false };
   sim.queue.push(due);
@@ -82,7 +88,7 @@ export const enqueueTask = (sim: Simulation, at: number, task: NewTask): Task =>
 };
 
 /** Fails a run that has exceeded its step budget, naming the busiest node. */
-export const failOverBudget = ({ clock, recorder, processes }: Simulation): void => {
+export const failOverBudget = ({ clock, recorder, processes }: ClusterSimulation): void => {
   const at = clock.now();
   const work = ({ handled, sent }: NodeProcess) => handled + sent;
   const [busiest] = [...processes].sort((a, b) => work(b) - work(a)) as [NodeProcess];

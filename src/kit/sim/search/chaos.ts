@@ -7,14 +7,14 @@ import { traceWithCulprit } from '../culprit.ts';
 import type { SimNode } from '../node.ts';
 import type { Violation } from '../run.ts';
 import { formatSchedule, type Schedule } from '../schedule.ts';
-import { runTrial, shrink, type FailingRun, type Trial } from './shrink.ts';
+import { runTrial, shrink, type FailingRun, type ClusterTrial } from './shrink.ts';
 import { formatTrace } from '../format-trace.ts';
 import { violationError, abridge, STORY_SIZES } from './report-violation.ts';
 import type { Trace } from '../trace.ts';
 import { simulate } from '../world.ts';
 
 /** The cluster to test, the schedules to run it on, and the check that every run must pass. */
-export interface ChaosOptions<N extends SimNode = SimNode> extends Trial<N> {
+export interface ChaosOptions<N extends SimNode = SimNode> extends ClusterTrial<N> {
   /** Generates the schedule for a seed. Create it with `schedules(…)`. */
   readonly schedules: (seed: number) => Schedule;
   /** The number of seeds to try. */
@@ -62,7 +62,7 @@ export const findViolation = <N extends SimNode>(options: ChaosOptions<N>): Coun
 
 /** Runs a failing schedule again, this time with a trace. */
 const counterexampleOf = <N extends SimNode>(
-  { cluster, check }: Trial<N>,
+  { cluster, check }: ClusterTrial<N>,
   { schedule, violation }: FailingRun,
 ): Pick<Counterexample, 'schedule' | 'violation' | 'trace'> => {
   const run = simulate(cluster, schedule, { trace: true });

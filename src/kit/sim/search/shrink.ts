@@ -42,7 +42,7 @@ const isCheaper = (one: FailingRun, other: FailingRun): boolean => {
 };
 
 /** The cluster to run and the check to apply. */
-export interface Trial<N extends SimNode = SimNode> {
+export interface ClusterTrial<N extends SimNode = SimNode> {
   readonly cluster: Cluster<N>;
   readonly check: RunCheck;
   /** Nodes that shrinking must not remove. Default: none. */
@@ -53,7 +53,7 @@ export interface Trial<N extends SimNode = SimNode> {
 
 /** Runs and checks one schedule. */
 export const runTrial = <N extends SimNode>(
-  { cluster, check, trace = false }: Trial<N>,
+  { cluster, check, trace = false }: ClusterTrial<N>,
   schedule: Schedule,
 ): { failing: FailingRun | undefined; steps: number } => {
   const run = simulate(cluster, schedule, { trace });
@@ -67,7 +67,7 @@ export const runTrial = <N extends SimNode>(
  * nodes and time, and also tries shorter runs with the same faults at other times. Its budget is in steps
  * rather than seconds, so the result is deterministic.
  */
-export const shrink = <N extends SimNode>(trial: Trial<N>, failing: FailingRun): FailingRun => {
+export const shrink = <N extends SimNode>(trial: ClusterTrial<N>, failing: FailingRun): FailingRun => {
   const rng = random(failing.schedule.seed).fork('shrinking');
   const options = { rng, keep: trial.keep ?? [] };
   let remaining = STEP_BUDGET;

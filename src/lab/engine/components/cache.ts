@@ -3,7 +3,7 @@ import { cacheMiss, read, sameKey, strongRead, needsOwnWrite } from '../core/req
 import type { Simulation } from '../core/simulation.ts';
 import { degraded, versioned } from '../data/obligations.ts';
 import { encodeSource, withOrigin } from '../data/stores.ts';
-import type { Table } from '../data/versions.ts';
+import type { NumberTable } from '../data/versions.ts';
 import { onMiss } from './call-state.ts';
 import { recordThrow } from './guard.ts';
 import { LocalCache } from './local-cache.ts';
@@ -51,7 +51,8 @@ function lookUp({ versions }: Simulation, request: Request): boolean {
     return false;
   }
   const grants = usableGrants(request, (request.call as CallState).hitGrants[operation.index] as number);
-  const found = (grants & versioned) === 0 ? -1 : (component.versions[0] as Table).get(versions.slotOf(key));
+  const found =
+    (grants & versioned) === 0 ? -1 : (component.versions[0] as NumberTable).get(versions.slotOf(key));
   if (!useEntry(request, found, grants)) return false;
   if (found >= 0 && found < request.version)
     request.foundAt = withOrigin(request.foundAt, component.staleFills.get(versions.slotOf(key)) - 1);
@@ -148,7 +149,7 @@ function put(
   origin = -1,
 ): void {
   const slot = versions.slotOf(key);
-  const table = cache.versions[0] as Table;
+  const table = cache.versions[0] as NumberTable;
   try {
     const isOlder = cache.writesThrough && version >= 0 && version < table.get(slot);
     if (isOlder && cache.store?.has(node, key)) return;

@@ -1,7 +1,7 @@
 import { appliesWrites, hasCores, isPassedThrough, isProxy } from '../../model/kinds.ts';
 import type { Component } from '../../model/components.ts';
 import type { Traffic } from '../../model/traffic.ts';
-import { Table } from '../data/versions.ts';
+import { NumberTable } from '../data/versions.ts';
 import { ComponentMetrics } from '../metrics/component-metrics.ts';
 import { sample, gamma } from '../random/gamma.ts';
 import { replicaWrite } from '../core/request.ts';
@@ -38,8 +38,8 @@ export function createComponent(
     hasLocalCache,
     writesThrough: kind === 'cache' && config.onWrite === 'write-through',
     isStore: appliesWrites(kind),
-    versions: Array.from({ length: copies }, () => new Table()),
-    staleFills: new Table(),
+    versions: Array.from({ length: copies }, () => new NumberTable()),
+    staleFills: new NumberTable(),
     grants: new Int32Array(streams.length * 2),
     work,
     adjustsServiceMs:

@@ -1,6 +1,6 @@
 import { fillCaches } from '../components/cache.ts';
 import { onMiss } from '../components/call-state.ts';
-import { downstream, type Trace } from '../metrics/trace.ts';
+import { downstream, type CallTrace } from '../metrics/trace.ts';
 import {
   blockedOn,
   callCount,
@@ -159,7 +159,7 @@ export class Caller {
     else handleCallFailure(sim, parent, request.call as CallState, failure);
     if (--parent.pendingCalls > 0) return;
     // The last of several parallel calls is the one on the critical path.
-    if (request.trace !== undefined) parent.trace?.absorb(takeTrace(request, sim.events.now) as Trace);
+    if (request.trace !== undefined) parent.trace?.absorb(takeTrace(request, sim.events.now) as CallTrace);
     if (parent.withheld !== 0) {
       parent.served &= ~parent.withheld;
       parent.withheld = 0;

@@ -2,7 +2,7 @@ import { always, onFailure, onMiss } from '../components/call-state.ts';
 import { degraded, stored, versioned } from '../data/obligations.ts';
 import { extendPath } from '../data/path.ts';
 import type { Write } from '../data/write.ts';
-import { activities, Trace } from '../metrics/trace.ts';
+import { activities, CallTrace } from '../metrics/trace.ts';
 import { sampleKey } from '../workload/key-distribution.ts';
 import { componentIndexOf } from './failure.ts';
 import {
@@ -53,7 +53,7 @@ export function firstAttempt({ events, requests }: Simulation, parent: Request, 
   parent.child = request;
   if (!call.isPlain) applySettings(request, call);
   if (parent.write !== undefined) identifyWrite(request, parent, call);
-  if (parent.trace !== undefined) request.trace = new Trace(events.now, parent.trace.isTimeline);
+  if (parent.trace !== undefined) request.trace = new CallTrace(events.now, parent.trace.isTimeline);
   return request;
 }
 
@@ -124,7 +124,7 @@ export function scheduleHedge(sim: Simulation, request: Request, call: CallState
   hedge.twin = request;
   request.twin = hedge;
   if (request.trace !== undefined) {
-    hedge.trace = new Trace(now, request.trace.isTimeline);
+    hedge.trace = new CallTrace(now, request.trace.isTimeline);
     request.trace.enter(request.trace.place, now);
     hedge.trace.absorb(request.trace);
     spend(hedge, activities.backoff, now);

@@ -12,7 +12,7 @@ import { createComponent, updateMembership } from '../components/component-state
 import { QueueingInstance, type InstanceSpec } from '../components/instance.ts';
 import { LearnerQueueAdapter } from '../components/learner-queue.ts';
 import { assignGrants } from '../data/grants.ts';
-import { Versions } from '../data/versions.ts';
+import { KeyVersions } from '../data/versions.ts';
 import { Rng } from '../random/rng.ts';
 import { createOperations } from '../workload/operation-state.ts';
 import { ActionQueue } from './action-queue.ts';
@@ -53,7 +53,7 @@ export function createSimulation(
     actions: new ActionQueue(),
     components,
     operations,
-    versions: new Versions(streams.some(({ writes }) => writes > 0) ? keys : 0),
+    versions: new KeyVersions(streams.some(({ writes }) => writes > 0) ? keys : 0),
     demand,
     observer: undefined,
     onRequestSent: noop,

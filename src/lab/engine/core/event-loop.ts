@@ -4,7 +4,7 @@ import { callsPerRequest, ratePerSecond } from '../../model/run-length.ts';
 import { startAutoscaling } from '../components/autoscaler.ts';
 import { warmCaches } from '../components/cache-warm-up.ts';
 import { scheduleFaults } from '../faults/faults.ts';
-import { Recorder } from '../metrics/recorder.ts';
+import { MetricsRecorder } from '../metrics/recorder.ts';
 import { Rng } from '../random/rng.ts';
 import { Clients } from '../workload/clients.ts';
 import { createSimulation } from './create-simulation.ts';
@@ -25,15 +25,15 @@ const tracedCalls = 8_000;
 const maxTraceInterval = 64;
 
 /** A run that is ready for its first event. */
-export interface Run {
+export interface EngineRun {
   sim: Simulation;
   dispatcher: Dispatcher;
   sources: readonly Clients[];
-  recorder: Recorder;
+  recorder: MetricsRecorder;
 }
 
 /** Simulates the warm-up and the measurement window, then continues until every measured request has finished. */
-export function runEventLoop(design: Design, settings: RunSettings): Recorder {
+export function runEventLoop(design: Design, settings: RunSettings): MetricsRecorder {
   const { maxEvents = defaultMaxEvents } = settings;
   const sim = createSimulation(design, random(settings.seed), settings.own, settings.demand);
   warmCaches(sim, new Rng(random(settings.seed).fork('before')), settings.load);
@@ -52,10 +52,10 @@ export function startRun(
   settings: RunSettings,
   sim: Simulation,
   dispatcher: Dispatcher,
-): Run {
+): EngineRun {
   const calls = (ratePerSecond(design, settings.load) * settings.ms * callsPerRequest(design)) / 1_000;
   const traceInterval = Math.max(1, Math.min(maxTraceInterval, Math.ceil(calls / tracedCalls)));
-  const recorder = new Recorder(sim, design, { ...settings, traceInterval });
+  const recorder = new MetricsRecorder(sim, design, { ...settings, traceInterval });
   sim.demand?.start(recorder, settings.moments);
   const sources = startClients(sim, dispatcher, recorder, settings);
   for (const component of sim.components) startAutoscaling(sim, component, recorder);
@@ -65,8 +65,8 @@ export function startRun(
 
 /** Processes up to `count` events. Returns false when the run is over. */
 export function processEvents(
-  { sim: { events, timeouts, requests, actions }, dispatcher, sources }: Run,
-  end: Pick<Recorder, 'to' | 'isDone'>,
+  { sim: { events, timeouts, requests, actions }, dispatcher, sources }: EngineRun,
+  end: Pick<MetricsRecorder, 'to' | 'isDone'>,
   count: number,
 ): boolean {
   for (let left = count; left > 0 && requests.inUse <= maxRecordsInUse; left -= 1) {
@@ -102,7 +102,7 @@ export function processEvents(
 function startClients(
   sim: Simulation,
   dispatcher: Dispatcher,
-  recorder: Recorder,
+  recorder: MetricsRecorder,
   { load, seed, warmUpMs, ms }: RunSettings,
 ): Clients[] {
   const rng = random(seed);

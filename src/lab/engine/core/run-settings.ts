@@ -1,4 +1,4 @@
-import type { Fault } from '../../model/design.ts';
+import type { ComponentFault } from '../../model/design.ts';
 import type { LearnerCode } from '../../model/learner-code.ts';
 import type { Prices } from '../../model/prices.ts';
 import type { DemandProbe } from './simulation.ts';
@@ -16,7 +16,7 @@ export interface SimulationOptions {
    */
   requests?: number;
   /** Replaces the design's faults. Pass `[...design.faults, ...incident.faults]` to run an incident. */
-  faults?: readonly Fault[];
+  faults?: readonly ComponentFault[];
   /** The learner's code, by component ID. */
   own?: Readonly<Record<string, LearnerCode>>;
   /** Overrides of the list prices. */

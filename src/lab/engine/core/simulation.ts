@@ -1,6 +1,6 @@
 import type { EventQueue } from './event-queue.ts';
 import type { Timeouts } from './timeouts.ts';
-import type { Versions } from '../data/versions.ts';
+import type { KeyVersions } from '../data/versions.ts';
 import type { OperationState } from '../workload/operation-state.ts';
 import type { ActionQueue } from './action-queue.ts';
 import type { RequestPool } from './request.ts';
@@ -49,7 +49,7 @@ export interface Simulation {
   components: readonly ComponentState[];
   actions: ActionQueue;
   operations: readonly OperationState[];
-  versions: Versions;
+  versions: KeyVersions;
   demand: DemandProbe | undefined;
   observer: RequestObserver | undefined;
   /** Called when a client sends a request, and when that finishes, before its record is released. */

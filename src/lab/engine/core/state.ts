@@ -3,11 +3,11 @@
  * these types are declared together. The code that acts on them is in the other files.
  */
 import type { Write } from '../data/write.ts';
-import type { Trace } from '../metrics/trace.ts';
+import type { CallTrace } from '../metrics/trace.ts';
 import type { OperationState } from '../workload/operation-state.ts';
 import type { Component } from '../../model/components.ts';
 import type { AdmissionControl } from '../components/admission-control.ts';
-import type { Table } from '../data/versions.ts';
+import type { NumberTable } from '../data/versions.ts';
 import type { Rng } from '../random/rng.ts';
 import type { CacheStore } from '../components/cache-store.ts';
 import type { ComponentMetrics } from '../metrics/component-metrics.ts';
@@ -77,7 +77,7 @@ export interface Request {
   body: object | undefined;
   reply: object | undefined;
   /** Set for the sample of requests whose time is broken down. */
-  trace: Trace | undefined;
+  trace: CallTrace | undefined;
   arrivedAt: number;
   serviceMs: number;
   /** The link in a `Fifo` or in the free list. */
@@ -91,7 +91,7 @@ export interface Request {
 }
 
 /** A state change of a component, recorded for the timeline. */
-export interface LogEntry {
+export interface ComponentLogEntry {
   at: number;
   event: 'opens' | 'closes' | 'promotes' | 'detected' | { scaledTo: number } | { threw: string };
 }
@@ -133,9 +133,9 @@ export interface ComponentState {
   /** Whether a write takes effect here: a database, an object store or an external service. */
   isStore: boolean;
   /** By copy of a shard: the version of each key that it holds. */
-  versions: Table[];
+  versions: NumberTable[];
   /** A cache: for each entry that was already stale when it was filled, 1 + the source of its value. */
-  staleFills: Table;
+  staleFills: NumberTable;
   /** By operation and type of request: the obligations that serving it meets. */
   grants: Int32Array;
   /** By operation: the factor on its service time. */
@@ -191,7 +191,7 @@ export interface ComponentState {
   admission: AdmissionControl | undefined;
   /** The first error that the learner's code threw. */
   threw: string | undefined;
-  log: LogEntry[];
+  log: ComponentLogEntry[];
 }
 
 /** The runtime state of a call, an edge of the design. */

@@ -1,7 +1,7 @@
 import { sameKey } from '../core/request.ts';
 import type { Simulation } from '../core/simulation.ts';
 import { versioned } from './obligations.ts';
-import type { Table } from './versions.ts';
+import type { NumberTable } from './versions.ts';
 import type { Request, ComponentState, Instance } from '../core/state.ts';
 
 /** Packs where a read found its value into one number. */
@@ -18,8 +18,8 @@ export const decodeSource = (
 });
 
 /** A key lives in one shard, so all shards can share one table for each position in a shard. */
-const tableOf = ({ versions }: ComponentState, instance: Instance | undefined): Table =>
-  versions[instance?.copy ?? 0] as Table;
+const tableOf = ({ versions }: ComponentState, instance: Instance | undefined): NumberTable =>
+  versions[instance?.copy ?? 0] as NumberTable;
 
 export const versionAt = (
   { versions }: Simulation,

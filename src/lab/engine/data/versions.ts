@@ -1,5 +1,5 @@
 /** Integers or times by index, 0 by default. It grows with the highest index that was set. */
-export class Table {
+export class NumberTable {
   #integers = new Int32Array(0);
   /** A view of the same memory. */
   #times = new Float32Array(0);
@@ -49,15 +49,15 @@ const fields = 4;
  * order of sending, the last writer wins, and version 0 is the value from before the run. A key gets a slot when
  * it is first written, so memory is bounded by the number of keys.
  */
-export class Versions {
+export class KeyVersions {
   readonly #slots: Int32Array;
   #slotCount = 1;
   #newest = 0;
   /** By slot. */
-  readonly #keys = new Table();
-  readonly #records = new Table();
+  readonly #keys = new NumberTable();
+  readonly #records = new NumberTable();
   /** A ring with two fields per version: when a newer write was acknowledged, or 0, and its slot. */
-  readonly #history = new Table();
+  readonly #history = new NumberTable();
 
   /** `keys` is 0 if nothing writes. */
   constructor(keys: number) {

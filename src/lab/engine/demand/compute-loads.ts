@@ -2,7 +2,7 @@
 import { sum } from '../../../domain/sum.ts';
 import type { ComponentOf } from '../../model/components.ts';
 import { bandwidthMbps } from '../../model/machines.ts';
-import type { Resource, Size } from '../../model/overload.ts';
+import type { Resource, ComponentSize } from '../../model/overload.ts';
 import type { Usage } from './demand-meter.ts';
 import { findPeak, seriesOf, utilisationOf, workIn, type Load, type Peak, type Timescale } from './load.ts';
 import type { WorkLog } from './work-log.ts';
@@ -22,7 +22,7 @@ export function serviceLoads(
   time: Timescale,
   { heldMs, available, losesZone }: ServiceRun,
 ): Load[] {
-  const instancesAt = (interval: number, { instances = config.instances }: Size): number => {
+  const instancesAt = (interval: number, { instances = config.instances }: ComponentSize): number => {
     const down = lost[interval] ?? 0;
     const left = instances - (losesZone && down > 0 ? Math.ceil(instances / config.zones) : down);
     const scaled = config.maxInstances === undefined ? 0 : (available[interval] ?? 0);
@@ -34,7 +34,7 @@ export function serviceLoads(
     resource: Resource,
     log: WorkLog,
     workMs: readonly number[],
-    perInstance: (size: Size) => number,
+    perInstance: (size: ComponentSize) => number,
   ): Load =>
     sharedLoad(resource, log, (size) => {
       const capacities = seriesOf(time, (interval) => instancesAt(interval, size) * perInstance(size));
@@ -78,7 +78,7 @@ export function workerLoad(
   });
 }
 
-function sharedLoad(resource: Resource, { samples }: WorkLog, peakAt: (size: Size) => Peak): Load {
+function sharedLoad(resource: Resource, { samples }: WorkLog, peakAt: (size: ComponentSize) => Peak): Load {
   const peak = peakAt({});
   return {
     ...peak,

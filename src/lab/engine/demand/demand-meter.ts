@@ -6,7 +6,7 @@ import { QueueingInstance, type InstanceSpec } from '../components/instance.ts';
 import { replicaWrite, strongRead, write } from '../core/request.ts';
 import type { DemandProbe, RunProgress } from '../core/simulation.ts';
 import type { ComponentState, Instance, Request } from '../core/state.ts';
-import { WorkLog, type Work, type WorkLabel } from './work-log.ts';
+import { WorkLog, type ResourceWork, type WorkLabel } from './work-log.ts';
 
 /** Describes a request as work for its component, and as a call that its caller waits for. */
 export interface Labels {
@@ -144,7 +144,7 @@ export class DemandMeter implements DemandProbe {
   }
 }
 
-function typeOf({ op, flags }: Request): Work['type'] {
+function typeOf({ op, flags }: Request): ResourceWork['type'] {
   if (op === replicaWrite) return 'replication';
   if (op === write) return 'write';
   return (flags & strongRead) === 0 ? 'read' : 'strong-read';

@@ -7,7 +7,7 @@ import {
   type DemandSource,
   type Overload,
   type Resource,
-  type Size,
+  type ComponentSize,
   type SizeChoices,
   type SizeSetting,
 } from '../../model/overload.ts';
@@ -55,7 +55,8 @@ interface Context {
 export function describeOverload(load: Load, related: readonly Load[], context: Context): Overload {
   const { id, config } = context.usage.component;
   const { resource, demand, capacity, hot } = load;
-  const utilisationAt = (size: Size): number => Math.max(...related.map((each) => each.utilisationAt(size)));
+  const utilisationAt = (size: ComponentSize): number =>
+    Math.max(...related.map((each) => each.utilisationAt(size)));
   const imbalance = describeImbalance(load, context);
   const sizes = imbalance ? [] : findSizes(config, context.choices, utilisationAt);
   const sources = sourcesOf(load);
@@ -131,7 +132,12 @@ function describeFault({ lost, isSlowed }: Usage, interval: number): string {
   return isSlowed[interval] ? ', while a fault slows the work down' : '';
 }
 
-function remedyOf(load: Load, waste: Waste | undefined, sizes: readonly Size[], context: Context): string {
+function remedyOf(
+  load: Load,
+  waste: Waste | undefined,
+  sizes: readonly ComponentSize[],
+  context: Context,
+): string {
   const { config } = context.usage.component;
   const changes = sizes.map((size) => describeChange(currentSize(config), size)).join(', or ');
   const resize = changes && `${changes}. That includes ${describeMargin(load, config, sizes)}.`;
@@ -157,7 +163,7 @@ function mayBeOverstated({ resource, from, to }: Load, { mayNeedLess, usage, tim
 }
 
 /** Why the suggested size is more than the demand. */
-function describeMargin(load: Load, config: Component, [size]: readonly Size[]): string {
+function describeMargin(load: Load, config: Component, [size]: readonly ComponentSize[]): string {
   const setting = config.kind === 'cache' ? 'nodes' : 'shards';
   const growth = (size?.[setting] ?? 0) / (currentSize(config)[setting] ?? 1);
   if (growth <= 2 * utilisationOf(load)) return 'headroom';
@@ -182,7 +188,7 @@ function describeReduction({ resource, hot, work }: Load, { kind }: Component): 
   return `spread this work over more keys, or cache these reads${kind === 'cache' ? ' in the service' : ''}`;
 }
 
-function describeChange(current: Size, size: Size): string {
+function describeChange(current: ComponentSize, size: ComponentSize): string {
   const changed = sizeSettings.filter((setting) => size[setting] !== undefined);
   const count = (value = 0): string => formatNumber(value, 7);
   const changes = changed.map(

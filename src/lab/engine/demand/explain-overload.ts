@@ -3,9 +3,9 @@ import { describeRetries } from '../../model/analysis/blame.ts';
 import { withLimitsHit } from '../../model/analysis/limits-hit.ts';
 import { saturatedUtilisation } from '../../model/analysis/objective.ts';
 import { highUtilisation } from '../../model/analysis/saturation.ts';
-import type { Design, Fault } from '../../model/design.ts';
+import type { Design, ComponentFault } from '../../model/design.ts';
 import { targetsOf } from '../../model/fault-targets.ts';
-import type { Blame, Violation } from '../../model/findings.ts';
+import type { Blame, ObjectiveViolation } from '../../model/findings.ts';
 import { displayName } from '../../model/format.ts';
 import { anySize, type Overload, type SizeChoices } from '../../model/overload.ts';
 import type { ComponentResult, FailureCause, IntervalResult, SimulationResult } from '../../model/result.ts';
@@ -19,7 +19,7 @@ type Result = SimulationResult & { gives?: Blame | undefined };
 
 interface Settings {
   design: Design;
-  faults: readonly Fault[];
+  faults: readonly ComponentFault[];
   choices?: Record<string, SizeChoices> | undefined;
   /** Set if the blame must stay on its component, as in a lesson that names it. */
   keepsBlame?: boolean;
@@ -31,7 +31,7 @@ interface Settings {
 /** A run that the caller makes with a `DemandMeter`, under the traffic of the failed one. */
 interface DemandRun {
   design: Design;
-  faults: readonly Fault[];
+  faults: readonly ComponentFault[];
   hasInstantDatabases: boolean;
 }
 
@@ -42,8 +42,8 @@ const tooHigh = { blamed: 0.85, other: 1.05 };
 /** A run that was cut short before this many intervals has measured too little. */
 const minIntervals = 5;
 
-const capacityRules: readonly Violation['rule'][] = ['overload', 'backlog', 'queuedMs'];
-const requestRules: readonly Violation['rule'][] = [
+const capacityRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
+const requestRules: readonly ObjectiveViolation['rule'][] = [
   'p99Ms',
   'errors',
   'windowMs',
@@ -52,7 +52,7 @@ const requestRules: readonly Violation['rule'][] = [
   'faultP99Ms',
 ];
 const unrelatedFailures: readonly FailureCause[] = ['down', 'error', 'incomplete'];
-const delayingFaults: readonly Fault['does'][] = ['slow', 'die', 'vanish', 'err'];
+const delayingFaults: readonly ComponentFault['does'][] = ['slow', 'die', 'vanish', 'err'];
 /** The share of a run after which a backlog must be shrinking. */
 const recoveryStart = 0.75;
 
@@ -85,7 +85,7 @@ function mayLackCapacity(result: Result): boolean {
     violations,
     failures: [main],
   } = result;
-  const breaks = (rules: readonly Violation['rule'][]): boolean =>
+  const breaks = (rules: readonly ObjectiveViolation['rule'][]): boolean =>
     violations.some(({ rule }) => rules.includes(rule));
   if (breaks(['threw'])) return false;
   // Work that is late can break an invariant before it misses any objective.
@@ -101,7 +101,7 @@ function mayLackCapacity(result: Result): boolean {
  * Whether a fault only delays queued work, and for less time than the objective allows. The design then needs the capacity
  * to catch up afterwards, and not the far greater capacity to keep up during the fault.
  */
-function isAbsorbed(fault: Fault, design: Design, { seconds, violations }: Result): boolean {
+function isAbsorbed(fault: ComponentFault, design: Design, { seconds, violations }: Result): boolean {
   // An invariant may have a deadline of its own.
   if (violations.some(({ rule }) => rule === 'invariant')) return false;
   const isBrief =

@@ -1,7 +1,7 @@
 /** The load on one resource, and the period of a run in which it is highest. */
 import { sum } from '../../../domain/sum.ts';
-import type { Resource, Size } from '../../model/overload.ts';
-import type { Work } from './work-log.ts';
+import type { Resource, ComponentSize } from '../../model/overload.ts';
+import type { ResourceWork } from './work-log.ts';
 
 /** The intervals that a run has completed. */
 export interface Timescale {
@@ -28,9 +28,9 @@ export interface Load extends Peak {
   /** A key or row that is too much for one machine, and its share of the demand. */
   hot?: { name: string; share: number } | undefined;
   /** The sample of the work that makes up the demand. */
-  work: Work[];
+  work: ResourceWork[];
   /** Demand divided by capacity, if the component had these settings. */
-  utilisationAt: (size: Size) => number;
+  utilisationAt: (size: ComponentSize) => number;
 }
 
 export const utilisationOf = ({ demand, capacity }: Pick<Peak, 'demand' | 'capacity'>): number =>
@@ -39,15 +39,15 @@ export const utilisationOf = ({ demand, capacity }: Pick<Peak, 'demand' | 'capac
 export const seriesOf = ({ intervals }: Timescale, valueAt: (interval: number) => number): number[] =>
   Array.from({ length: intervals }, (_, interval) => valueAt(interval));
 
-export const workIn = (work: readonly Work[], { from, to }: Peak): Work[] =>
+export const workIn = (work: readonly ResourceWork[], { from, to }: Peak): ResourceWork[] =>
   work.filter(({ interval }) => interval >= from && interval < to);
 
 /** Groups work by a key, the group with the most time first. Work without a key is left out. */
 export function groupWork(
-  work: readonly Work[],
-  keyOf: (work: Work) => string | number | undefined,
-): { ms: number; work: Work[] }[] {
-  const groups = new Map<string | number, { ms: number; work: Work[] }>();
+  work: readonly ResourceWork[],
+  keyOf: (work: ResourceWork) => string | number | undefined,
+): { ms: number; work: ResourceWork[] }[] {
+  const groups = new Map<string | number, { ms: number; work: ResourceWork[] }>();
   for (const each of work) {
     const key = keyOf(each);
     if (key === undefined) continue;

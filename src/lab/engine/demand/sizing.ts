@@ -1,19 +1,24 @@
 /** The smallest allowed settings that give a component enough capacity. */
 import type { Component } from '../../model/components.ts';
-import { sizeSettings, type Size, type SizeChoices, type SizeSetting } from '../../model/overload.ts';
+import {
+  sizeSettings,
+  type ComponentSize,
+  type SizeChoices,
+  type SizeSetting,
+} from '../../model/overload.ts';
 
 /** Queues grow quickly above the first utilisation. The second is tried if no size reaches the first. */
 const targets = [0.8, 0.95];
 const maxAlternatives = 2;
 
-export const currentSize = (component: Component): Size => component as Size;
+export const currentSize = (component: Component): ComponentSize => component as ComponentSize;
 
 /** Changes of one setting each or, if none is enough, one change of several. Empty if that is not enough either. */
 export function findSizes(
   component: Component,
   choices: SizeChoices,
-  utilisationAt: (size: Size) => number,
-): Size[] {
+  utilisationAt: (size: ComponentSize) => number,
+): ComponentSize[] {
   const current = currentSize(component);
   const options = sizeSettings
     .map((setting): Option => ({
@@ -25,7 +30,7 @@ export function findSizes(
   const mostInstances = valuesAbove(maxInstances, choices.maxInstances).at(-1) ?? maxInstances;
   const before = utilisationAt({});
   for (const target of targets.filter((each) => each < before)) {
-    const isEnough = (size: Size): boolean =>
+    const isEnough = (size: ComponentSize): boolean =>
       (size.instances ?? 0) <= mostInstances && utilisationAt(size) <= target;
     const singles = options.flatMap((option) => raise({}, option, isEnough) ?? []);
     const sizes = singles.length > 0 ? singles.slice(0, maxAlternatives) : combine(options, isEnough);
@@ -58,15 +63,21 @@ function valuesAbove(current: number, choice: SizeChoices[SizeSetting] = []): nu
   return [...values, choice.max];
 }
 
-function raise(base: Size, { setting, values }: Option, isEnough: (size: Size) => boolean): Size | undefined {
-  return values.map((value): Size => ({ ...base, [setting]: value })).find(isEnough);
+function raise(
+  base: ComponentSize,
+  { setting, values }: Option,
+  isEnough: (size: ComponentSize) => boolean,
+): ComponentSize | undefined {
+  return values.map((value): ComponentSize => ({ ...base, [setting]: value })).find(isEnough);
 }
 
 /** Starts from the largest size that is enough, and lowers each setting in turn as far as it can. */
-function combine(options: readonly Option[], isEnough: (size: Size) => boolean): Size[] {
+function combine(options: readonly Option[], isEnough: (size: ComponentSize) => boolean): ComponentSize[] {
   const [count, ...others] = options;
   if (!count) return [];
-  const largest: Size = Object.fromEntries(others.map(({ setting, values }) => [setting, values.at(-1)]));
+  const largest: ComponentSize = Object.fromEntries(
+    others.map(({ setting, values }) => [setting, values.at(-1)]),
+  );
   // The most shards need not be the best: two busy keys may share one of them.
   const start = raise(largest, { ...count, values: count.values.toReversed() }, isEnough);
   if (!start) return [];

@@ -2,7 +2,7 @@
 import { sum } from '../../../domain/sum.ts';
 import type { ComponentOf } from '../../model/components.ts';
 import { bandwidthMbps } from '../../model/machines.ts';
-import type { Size } from '../../model/overload.ts';
+import type { ComponentSize } from '../../model/overload.ts';
 import type { Instance } from '../core/state.ts';
 import type { Usage } from './demand-meter.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Peak,
   type Timescale,
 } from './load.ts';
-import type { Work, WorkLog } from './work-log.ts';
+import type { ResourceWork, WorkLog } from './work-log.ts';
 
 type Store = ComponentOf<'database' | 'cache'>;
 
@@ -34,7 +34,7 @@ export function machineLoad(
   resource: 'cpu' | 'network',
 ): Load | undefined {
   const log = usage[resource];
-  const capacityAt = ({ cores = config.cores }: Size): number =>
+  const capacityAt = ({ cores = config.cores }: ComponentSize): number =>
     resource === 'cpu' ? cores : bandwidthMbps(cores) / bandwidthMbps(config.cores);
   const busiest = findBusiest(log, capacityAt({}), time);
   if (!busiest) return undefined;
@@ -45,7 +45,7 @@ export function machineLoad(
   const lost = Math.max(0, ...usage.lost.slice(peak.from, peak.to));
   const applying = config.kind === 'database' && resource === 'cpu' ? config.applying : 0;
   const byCount = new Map<number, ShardWork[]>();
-  const utilisationAt = (size: Size): number => {
+  const utilisationAt = (size: ComponentSize): number => {
     const count = size.shards ?? size.nodes ?? usage.component.shards;
     const shards = byCount.get(count) ?? redistribute(all, usage.component.shards, count);
     byCount.set(count, shards);
@@ -104,7 +104,7 @@ function findBusiest(
 
 function nameMachine(
   { component: { config, shards, copies } }: Usage,
-  work: readonly Work[],
+  work: readonly ResourceWork[],
   isTypical: boolean,
 ): string | undefined {
   const which = isTypical ? 'Each' : 'The busiest';
@@ -116,7 +116,7 @@ function nameMachine(
   return copies > 2 ? 'Each replica' : 'The replica';
 }
 
-function findHotKey(work: readonly Work[], peak: Peak): Load['hot'] {
+function findHotKey(work: readonly ResourceWork[], peak: Peak): Load['hot'] {
   const [top] = groupWork(work, ({ label: { partitions } }) =>
     partitions?.length === 1 ? partitions[0]?.hash : undefined,
   );
@@ -126,12 +126,12 @@ function findHotKey(work: readonly Work[], peak: Peak): Load['hot'] {
   return share * utilisationOf(peak) >= hotUtilisation ? { name: partition.describe(), share } : undefined;
 }
 
-type ShardWork = Record<Exclude<Work['type'], 'replication'>, number>;
+type ShardWork = Record<Exclude<ResourceWork['type'], 'replication'>, number>;
 
 /** The work of each shard if there were `count` instead of `current`. A call costs its overhead at each shard that it reaches. */
-function redistribute(work: readonly Work[], current: number, count: number): ShardWork[] {
+function redistribute(work: readonly ResourceWork[], current: number, count: number): ShardWork[] {
   const everywhere: ShardWork = { read: 0, 'strong-read': 0, write: 0 };
-  const overheadOf = ({ ms, label }: Work): number => ms * (label.overhead ?? 1);
+  const overheadOf = ({ ms, label }: ResourceWork): number => ms * (label.overhead ?? 1);
   for (const each of work) {
     if (each.type === 'replication' || each.label.partitions) continue;
     everywhere[each.type] += overheadOf(each) / current + (each.ms - overheadOf(each)) / count;

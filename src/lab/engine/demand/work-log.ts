@@ -21,7 +21,7 @@ export interface WorkLabel {
 }
 
 /** The time for which one request needs one resource. */
-export interface Work {
+export interface ResourceWork {
   interval: number;
   machine: Instance;
   ms: number;
@@ -35,7 +35,7 @@ const maxSamples = 40_000;
 export class WorkLog {
   /** By machine: its time in each interval, and the number of pieces in all of them. */
   readonly totals = new Map<Instance, { ms: number[]; count: number }>();
-  samples: Work[] = [];
+  samples: ResourceWork[] = [];
   /** How many pieces of work each sample stands for. */
   weight = 1;
   readonly #intervals: number;

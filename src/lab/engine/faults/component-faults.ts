@@ -1,4 +1,4 @@
-import type { Fault, Design } from '../../model/design.ts';
+import type { ComponentFault, Design } from '../../model/design.ts';
 import { updateMembership } from '../components/component-state.ts';
 import { guard } from '../components/guard.ts';
 import { catchUp, primaryOf, promote, resumeReplication } from '../components/replication.ts';
@@ -16,11 +16,11 @@ export interface FaultContext {
 }
 
 /** Two failed health checks, a second apart. The crash of a named process refuses connections immediately. */
-const detectionMs = ({ detectMs, does, part }: Fault): number =>
+const detectionMs = ({ detectMs, does, part }: ComponentFault): number =>
   detectMs ?? (does === 'die' && part !== undefined ? 0 : 2_000);
 
 interface ActiveFault {
-  fault: Fault;
+  fault: ComponentFault;
   victims: ReadonlySet<Instance>;
   /** Below 1 if it hits only some of a queue's workers. */
   share: number;
@@ -39,7 +39,7 @@ export class ComponentFaults {
   }
 
   /** Returns the function that ends the fault. */
-  start(fault: Fault, instances: readonly Instance[]): () => void {
+  start(fault: ComponentFault, instances: readonly Instance[]): () => void {
     const { actions, events } = this.#context.sim;
     const { config, hasCores, log } = this.#component;
     const workers = fault.instances ?? (fault.role === undefined ? Infinity : 1);
@@ -158,10 +158,10 @@ export class ComponentFaults {
 }
 
 function applyFaults(instance: Instance, active: readonly ActiveFault[]): void {
-  const of = (...types: Fault['does'][]): ActiveFault[] =>
+  const of = (...types: ComponentFault['does'][]): ActiveFault[] =>
     active.filter(({ fault }) => types.includes(fault.does));
   const isTotal = ({ share }: ActiveFault): boolean => share === 1;
-  const rateOf = (does: Fault['does']): number =>
+  const rateOf = (does: ComponentFault['does']): number =>
     Math.max(0, ...of(does).map(({ fault, share }) => fault.share * share));
   instance.up = !of('die').some(isTotal);
   instance.cutOff = of('vanish').some(isTotal);

@@ -1,4 +1,4 @@
-import type { Design, Fault } from '../../model/design.ts';
+import type { Design, ComponentFault } from '../../model/design.ts';
 import { targetsOf } from '../../model/fault-targets.ts';
 import { zoneNames } from '../../model/setting-values.ts';
 import type { ComponentState, Instance } from '../core/state.ts';
@@ -11,7 +11,7 @@ export interface Victims {
 }
 
 /** The instances that a fault hits, by component. A role depends on the traffic so far, so ask when it starts. */
-export function chooseVictims(design: Design, { components }: Simulation, fault: Fault): Victims[] {
+export function chooseVictims(design: Design, { components }: Simulation, fault: ComponentFault): Victims[] {
   const { role, zone } = fault;
   const zoneIndex = zone === 'primary' ? primaryZone(components) : zone && zoneNames.indexOf(zone);
   const ids = targetsOf(design, fault);
@@ -29,7 +29,7 @@ export function chooseVictims(design: Design, { components }: Simulation, fault:
     .filter(({ instances }) => instances.length > 0);
 }
 
-const hasRole = (component: ComponentState, instance: Instance, role: Fault['role']): boolean =>
+const hasRole = (component: ComponentState, instance: Instance, role: ComponentFault['role']): boolean =>
   role === undefined ||
   role === 'hottest' ||
   (primaryOf(component, instance) === instance) === (role === 'primary');

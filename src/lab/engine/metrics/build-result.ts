@@ -1,30 +1,30 @@
 import { findBottleneck } from '../../model/analysis/blame.ts';
-import type { Design, Fault } from '../../model/design.ts';
-import type { TimeBreakdown, Violation } from '../../model/findings.ts';
+import type { Design, ComponentFault } from '../../model/design.ts';
+import type { TimeBreakdown, ObjectiveViolation } from '../../model/findings.ts';
 import { footprintOf } from '../../model/analysis/footprint.ts';
 import { formatDuration } from '../../model/format.ts';
 import { findAmplification, withLimitsHit } from '../../model/analysis/limits-hit.ts';
 import { findComponentViolations } from '../../model/analysis/objective.ts';
 import { applyPrices, type Prices } from '../../model/prices.ts';
-import type { Failure, IntervalResult, SimulationResult } from '../../model/result.ts';
-import type { LogEntry } from '../core/state.ts';
+import type { FailedRequests, IntervalResult, SimulationResult } from '../../model/result.ts';
+import type { ComponentLogEntry } from '../core/state.ts';
 import { causeOf, componentIndexOf } from '../core/failure.ts';
 import { ratio } from './component-result.ts';
 import { sumOf, type OperationMetrics, type Tally } from './operation-metrics.ts';
-import type { ComponentSample, Recorder, TraceTotals } from './recorder.ts';
+import type { ComponentSample, MetricsRecorder, TraceTotals } from './recorder.ts';
 import { chooseStories, summariseGroup, type Summary } from './summary.ts';
 import { buildTimeline } from './timeline.ts';
 import { decodePlace } from './trace.ts';
 
 interface ReportOptions {
   load: number;
-  faults: readonly Fault[];
+  faults: readonly ComponentFault[];
   prices: Prices;
 }
 
 export function buildResult(
   design: Design,
-  recorder: Recorder,
+  recorder: MetricsRecorder,
   { load, faults, prices }: ReportOptions,
 ): SimulationResult {
   const seconds = (recorder.to - recorder.from) / 1_000;
@@ -89,10 +89,10 @@ export function buildResult(
 }
 
 function findUnjudged(
-  { aborted, stopped, from, to }: Recorder,
+  { aborted, stopped, from, to }: MetricsRecorder,
   sent: number,
-  faults: readonly Fault[],
-): Violation[] {
+  faults: readonly ComponentFault[],
+): ObjectiveViolation[] {
   const length = formatDuration(to - from);
   const rule = 'not-judged';
   if (aborted) return [{ rule, text: `This run is too large to simulate: it was stopped after ${length}.` }];
@@ -115,10 +115,10 @@ function breakDown({ parts }: Design, { requests, traced, sum }: TraceTotals): T
 }
 
 /** An error thrown during the warm-up is reported at time 0. */
-const logTime = (at: number, event: LogEntry['event']): number =>
+const logTime = (at: number, event: ComponentLogEntry['event']): number =>
   typeof event === 'object' && 'threw' in event ? Math.max(0, at) : at;
 
-function failuresOf({ failures, lastFailures, from, sim }: Recorder, sent: number): Failure[] {
+function failuresOf({ failures, lastFailures, from, sim }: MetricsRecorder, sent: number): FailedRequests[] {
   return Array.from(failures, (count, failure) => ({
     cause: causeOf(failure),
     part: sim.components[componentIndexOf(failure)]?.id ?? '',
@@ -132,7 +132,7 @@ function failuresOf({ failures, lastFailures, from, sim }: Recorder, sent: numbe
 
 /** The request rate of each clients component, if there are several. */
 function splitOfferedLoad(
-  { operations }: Recorder,
+  { operations }: MetricsRecorder,
   seconds: number,
   countSent: (metrics: OperationMetrics) => number,
 ): Pick<SimulationResult, 'offeredBy'> {
@@ -144,7 +144,7 @@ function splitOfferedLoad(
   return rates.size > 1 ? { offeredBy: Object.fromEntries(rates) } : {};
 }
 
-function timeSeries(recorder: Recorder, intervals: readonly Tally[]): IntervalResult[] {
+function timeSeries(recorder: MetricsRecorder, intervals: readonly Tally[]): IntervalResult[] {
   const { intervalMs: ms, samples, inFlight, sim } = recorder;
   const withCores = sim.components.filter(({ hasCores }) => hasCores);
   const withFailures = sim.components.filter(({ metrics }) => metrics.failed > 0);

@@ -11,7 +11,7 @@ import { componentResult } from './component-result.ts';
 import { watchForMiss } from './certain-miss.ts';
 import { OperationMetrics } from './operation-metrics.ts';
 import { faultChanges, suspendedIntervals } from './stability.ts';
-import { Trace } from './trace.ts';
+import { CallTrace } from './trace.ts';
 import type { Instance, Request } from '../core/state.ts';
 import { takeTrace } from './tracing.ts';
 
@@ -40,11 +40,11 @@ export interface ComponentSample {
 export interface TraceTotals {
   requests: number;
   traced: number;
-  sum: Trace;
+  sum: CallTrace;
 }
 
 /** Records the requests sent in the measurement window, `from` to `to`, and follows each to completion. */
-export class Recorder {
+export class MetricsRecorder {
   from = 0;
   to = 0;
   readonly intervalMs: number;
@@ -62,8 +62,8 @@ export class Recorder {
   /** By failure code: the count, and when the last of those requests was sent. */
   readonly failures: Float64Array;
   readonly lastFailures: Float64Array;
-  readonly failed: TraceTotals = { requests: 0, traced: 0, sum: new Trace(0) };
-  readonly slow: TraceTotals = { requests: 0, traced: 0, sum: new Trace(0) };
+  readonly failed: TraceTotals = { requests: 0, traced: 0, sum: new CallTrace(0) };
+  readonly slow: TraceTotals = { requests: 0, traced: 0, sum: new CallTrace(0) };
   /** Successful responses during the window, including late ones. */
   responses = 0;
   /** Requests sent in the window that have not finished. */
@@ -138,7 +138,7 @@ export class Recorder {
     this.outstanding++;
     if (--this.#untilTrace > 0) return;
     this.#untilTrace = this.#traceInterval;
-    request.trace = new Trace(request.arrivedAt);
+    request.trace = new CallTrace(request.arrivedAt);
   }
 
   /** Returns the totals that count the request, if it has failed or was slow. */

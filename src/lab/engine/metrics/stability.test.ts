@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { clients, expectNear, rulesOf, run, type RunOptions } from '../run-fixture.ts';
+import { clients, expectNear, rulesOf, run, type TestRunOptions } from '../run-fixture.ts';
 
 const parts = {
   clients: clients({ to: 'app', timeoutMs: 60_000 }, { perSecond: 100 }),
   app: { kind: 'service', cores: 1, ms: 5, spread: 0, slots: 100_000 },
 };
-const runWith = (options: RunOptions) => run(parts, { seconds: 60, ...options });
+const runWith = (options: TestRunOptions) => run(parts, { seconds: 60, ...options });
 /** 200 requests per second too many for 5 s, and then 100 per second to spare: the backlog is gone after 10 s. */
 const surge = { does: 'surge', times: 4, atMs: 10_000, forMs: 5_000 };
 

@@ -1,5 +1,5 @@
-import type { Fault, Objective } from '../../model/design.ts';
-import type { Stability, Violation, WindowResult } from '../../model/findings.ts';
+import type { ComponentFault, Objective } from '../../model/design.ts';
+import type { Stability, ObjectiveViolation, WindowResult } from '../../model/findings.ts';
 import { formatDuration, formatPercent, formatPeriod, overLimit } from '../../model/format.ts';
 import { clearlyExceeds } from '../../model/analysis/objective.ts';
 import { ratio } from './component-result.ts';
@@ -22,7 +22,7 @@ type Counts = Pick<Tally, 'sent' | 'good' | 'slow'>;
 const errorRate = ({ sent, good }: Counts): number => ratio(sent - good, sent);
 
 /** The times within a run at which a fault starts or ends. */
-export const faultChanges = (faults: readonly Fault[], runMs: number): number[] =>
+export const faultChanges = (faults: readonly ComponentFault[], runMs: number): number[] =>
   faults.flatMap(({ atMs, forMs }) => [atMs, atMs + forMs]).filter((at) => at < runMs * (1 - 1e-9));
 
 /** The intervals in which `recoverMs` suspends the objectives for latency and errors. `to` is exclusive. */
@@ -42,8 +42,8 @@ export function suspendedIntervals(
 export function judgeSeries(
   series: Series,
   objective: Objective,
-  faults: readonly Fault[],
-): { stability: Stability; violations: Violation[] } {
+  faults: readonly ComponentFault[],
+): { stability: Stability; violations: ObjectiveViolation[] } {
   const { intervals, intervalMs } = series;
   const changes = faultChanges(faults, series.planned * intervalMs);
   const width = Math.max(
@@ -134,7 +134,7 @@ function judgeRecovery(
     isLate,
     isVisible,
   }: { recoverMs: number; fromMs: number; isLate: boolean; isVisible: boolean },
-): Violation[] {
+): ObjectiveViolation[] {
   const allowed = formatDuration(recoverMs);
   if (!isVisible)
     return [{ rule: 'not-judged', text: `The run ends before the ${allowed} for recovery have passed.` }];
@@ -148,10 +148,19 @@ function judgeRecovery(
 const describeLatency = (p99Ms: number, limit: number, when: string): string =>
   `The p99 latency is ${formatDuration(p99Ms)}${when}${overLimit(formatDuration, p99Ms, limit)}`;
 
-const judgeLatency = (rule: Violation['rule'], p99Ms: number, limit: number, when: string): Violation[] =>
-  p99Ms > limit ? [{ rule, text: describeLatency(p99Ms, limit, when) }] : [];
+const judgeLatency = (
+  rule: ObjectiveViolation['rule'],
+  p99Ms: number,
+  limit: number,
+  when: string,
+): ObjectiveViolation[] => (p99Ms > limit ? [{ rule, text: describeLatency(p99Ms, limit, when) }] : []);
 
-function judgeErrors(rule: Violation['rule'], errors: number, limit: number, when: string): Violation[] {
+function judgeErrors(
+  rule: ObjectiveViolation['rule'],
+  errors: number,
+  limit: number,
+  when: string,
+): ObjectiveViolation[] {
   const text = `${formatPercent(errors)} of the requests fail${when}${overLimit(formatPercent, errors, limit)}`;
   return errors > limit ? [{ rule, text }] : [];
 }

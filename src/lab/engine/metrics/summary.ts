@@ -1,12 +1,12 @@
-import type { Design, Fault } from '../../model/design.ts';
-import type { Violation, WriteStory } from '../../model/findings.ts';
+import type { Design, ComponentFault } from '../../model/design.ts';
+import type { ObjectiveViolation, WriteStory } from '../../model/findings.ts';
 import { findDataViolations } from '../../model/analysis/objective.ts';
 import type { OperationResult } from '../../model/result.ts';
 import { tellStaleRead, tellWrite } from '../data/stories.ts';
 import { ratio } from './component-result.ts';
 import { Histogram } from './histogram.ts';
 import { mergeData, mergeTallies, sumOf, type OperationMetrics, type Tally } from './operation-metrics.ts';
-import type { Recorder } from './recorder.ts';
+import type { MetricsRecorder } from './recorder.ts';
 import { judgeSeries } from './stability.ts';
 
 /** Operations that are judged together. */
@@ -14,15 +14,15 @@ export interface Summary {
   name: string | undefined;
   result: OperationResult;
   intervals: Tally[];
-  violations: Violation[];
+  violations: ObjectiveViolation[];
   stories: WriteStory[];
 }
 
 export function summariseGroup(
   design: Design,
-  { samples, intervalMs, from }: Recorder,
+  { samples, intervalMs, from }: MetricsRecorder,
   group: readonly OperationMetrics[],
-  faults: readonly Fault[],
+  faults: readonly ComponentFault[],
 ): Summary {
   const only = group.length === 1 ? group[0] : undefined;
   const name = only?.operation.traffic.name;

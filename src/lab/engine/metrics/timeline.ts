@@ -1,11 +1,11 @@
 import { plural } from '../../../domain/text.ts';
 import { targetsOf } from '../../model/fault-targets.ts';
-import type { Design, Fault } from '../../model/design.ts';
+import type { Design, ComponentFault } from '../../model/design.ts';
 import type { Component } from '../../model/components.ts';
 import { machineCount } from '../../model/kinds.ts';
 import { saturatedUtilisation } from '../../model/analysis/objective.ts';
 import { utilisationOf } from '../../model/analysis/saturation.ts';
-import type { LogEntry } from '../core/state.ts';
+import type { ComponentLogEntry } from '../core/state.ts';
 import type { IntervalResult } from '../../model/result.ts';
 import { formatCount, formatNumber, formatPercent, displayName } from '../../model/format.ts';
 import type { TimelineEntry } from '../../model/findings.ts';
@@ -17,7 +17,7 @@ const recovered = 0.85;
 const highErrorRate = 0.1;
 const lowErrorRate = 0.02;
 
-const faultLabels: Record<Fault['does'], string> = {
+const faultLabels: Record<ComponentFault['does'], string> = {
   ...{ die: 'crash', vanish: 'partition', slow: 'slowdown', err: 'errors', lag: 'replication lag' },
   ...{ 'lose-responses': 'lost responses', surge: 'surge', 'hot-key': 'hot key', flood: 'flood' },
 };
@@ -25,8 +25,8 @@ const faultLabels: Record<Fault['does'], string> = {
 interface TimelineInput {
   moments: IntervalResult[];
   seconds: number;
-  faults: readonly Fault[];
-  log: readonly (LogEntry & { part: string })[];
+  faults: readonly ComponentFault[];
+  log: readonly (ComponentLogEntry & { part: string })[];
 }
 
 /** The events of a run in order: faults, state changes, saturation, and errors that clients saw. */
@@ -58,7 +58,7 @@ export function buildTimeline(
   return timeline.filter(({ atMs }) => atMs >= 0 && atMs < seconds * 1_000).sort((a, b) => a.atMs - b.atMs);
 }
 
-function faultEvents(design: Design, fault: Fault): TimelineEntry[] {
+function faultEvents(design: Design, fault: ComponentFault): TimelineEntry[] {
   const { atMs, forMs } = fault;
   return targetsOf(design, fault).flatMap((part) => {
     const [begins, ends] = describeFault(displayName(design, part), fault, design.parts[part]);
@@ -71,7 +71,7 @@ function faultEvents(design: Design, fault: Fault): TimelineEntry[] {
 /** The instances of the component `name` that a fault hits. */
 function describeVictims(
   name: string,
-  { instances, role, zone }: Fault,
+  { instances, role, zone }: ComponentFault,
   component: Component | undefined,
 ): string {
   const where =
@@ -87,7 +87,7 @@ function describeVictims(
 }
 
 /** How many instances of a component have a role. */
-function candidateCount(component: Component, role: Fault['role']): number {
+function candidateCount(component: Component, role: ComponentFault['role']): number {
   if (component.kind === 'database' && role !== 'hottest')
     return component.shards * (role === 'primary' ? 1 : component.replicas);
   return (component.kind === 'service' ? component.maxInstances : undefined) ?? machineCount(component);
@@ -96,7 +96,7 @@ function candidateCount(component: Component, role: Fault['role']): number {
 /** The sentences for the start and the end of a fault. */
 function describeFault(
   name: string,
-  fault: Fault,
+  fault: ComponentFault,
   component: Component | undefined,
 ): [begins: string, ends?: string] {
   const { does, operation } = fault;
@@ -142,7 +142,7 @@ function describeFault(
   }
 }
 
-function describeLogEntry(name: string, event: LogEntry['event']): string {
+function describeLogEntry(name: string, event: ComponentLogEntry['event']): string {
   if (event === 'opens') return `${name} opens: too many calls failed.`;
   if (event === 'closes') return `${name} closes: calls pass through again.`;
   if (event === 'promotes') return `${name} fails over to a replica.`;

@@ -30,7 +30,7 @@ export const decodePlace = (place: number): { componentIndex: number; activity: 
 export const downstream = -1;
 
 /** The time that one call has spent in each place, including its earlier attempts and its completed calls. */
-export class Trace {
+export class CallTrace {
   readonly places: number[] = [];
   readonly ms: number[] = [];
   place = downstream;
@@ -68,7 +68,7 @@ export class Trace {
     this.timeoutMs = ms;
   }
 
-  absorb({ places, ms, retries, timeouts, timeoutMs }: Trace): void {
+  absorb({ places, ms, retries, timeouts, timeoutMs }: CallTrace): void {
     this.retries += retries;
     this.timeouts += timeouts;
     this.timeoutMs ??= timeoutMs;

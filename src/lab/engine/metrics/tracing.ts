@@ -1,5 +1,5 @@
 import type { ComponentState, Request } from '../core/state.ts';
-import { activities, encodePlace, downstream, Trace } from './trace.ts';
+import { activities, encodePlace, downstream, CallTrace } from './trace.ts';
 
 /** Notes what a traced request does from now on, at its own component. */
 export function spend(request: Request, activity: number, now: number): void {
@@ -17,7 +17,7 @@ function likelyActivityAt({ instances }: ComponentState): number {
 }
 
 /** Ends a request's trace and detaches it. If the request is unfinished, adds the calls that it still waits for. */
-export function takeTrace(request: Request, now: number): Trace | undefined {
+export function takeTrace(request: Request, now: number): CallTrace | undefined {
   const { trace, child } = request;
   if (trace === undefined) return undefined;
   request.trace = undefined;

@@ -1,17 +1,17 @@
-import type { Span, SpanOutcome, TraceSample } from '../../model/telemetry.ts';
+import type { TelemetrySpan, SpanOutcome, TraceSample } from '../../model/telemetry.ts';
 import type { EventQueue } from '../core/event-queue.ts';
 import type { Request } from '../core/state.ts';
 
 /** The span of a request record. Records are reused, so `arrivedAt` tells whether it is still the same request. */
 interface TracedRequest {
-  span: Span;
+  span: TelemetrySpan;
   arrivedAt: number;
-  parent: Span | undefined;
+  parent: TelemetrySpan | undefined;
   /** Of a client's request: the sample that it may become part of. */
   sample?: TraceSample;
 }
 
-const durationOf = ({ startMs, endMs }: Span): number => endMs - startMs;
+const durationOf = ({ startMs, endMs }: TelemetrySpan): number => endMs - startMs;
 
 /** Builds a tree of spans for every request, and keeps the first and the slowest of each operation and interval. */
 export class Tracer {
@@ -74,10 +74,10 @@ export class Tracer {
     return traced?.arrivedAt === request?.arrivedAt ? traced : undefined;
   }
 
-  #start(request: Request, parent: Span | undefined): TracedRequest {
+  #start(request: Request, parent: TelemetrySpan | undefined): TracedRequest {
     const { from, to } = this.#window;
     const { component, arrivedAt } = request;
-    const span: Span = {
+    const span: TelemetrySpan = {
       part: component.id,
       isTask: false,
       startMs: arrivedAt - from,

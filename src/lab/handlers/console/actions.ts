@@ -39,7 +39,7 @@ export interface ClientResponse {
   path: string[];
 }
 
-export interface Outcome {
+export interface ActionOutcome {
   /** A mistake in the input or the design. The later actions run as if this one had not been taken. */
   problem?: { text: string; line?: number | undefined; target?: StepTarget | undefined } | undefined;
   response?: ClientResponse | undefined;
@@ -62,9 +62,9 @@ export interface Listing {
   total: number;
 }
 
-export interface Replay {
+export interface ConsoleReplay {
   /** One for each action. */
-  outcomes: Outcome[];
+  outcomes: ActionOutcome[];
   /** After the last action. */
   listings: Listing[];
   clockMs: number;

@@ -4,7 +4,7 @@ import type { ComponentState } from '../../engine/core/state.ts';
 import type { ManualRun } from '../handler-run.ts';
 import type { Invocation } from '../invocation.ts';
 import { CacheNodes } from '../stores/cache-nodes.ts';
-import { Database } from '../stores/database.ts';
+import { SimulatedDatabase } from '../stores/database.ts';
 import { expiryOf } from '../stores/shard.ts';
 import { SortedSet } from '../stores/sorted-set.ts';
 import { itemOf } from '../story/journal.ts';
@@ -70,7 +70,7 @@ export class ContentsRecorder {
       const name = codeName(id);
       const store = run.deployment.stores.get(component);
       const handled = this.#handledBy(name);
-      if (store instanceof Database) return listTables(name, store, now);
+      if (store instanceof SimulatedDatabase) return listTables(name, store, now);
       if (store) return listEntries(id, 'object', store.entries, now);
       if (contents instanceof CacheNodes) return listEntries(id, 'key', contents.entries, now);
       if (config.kind === 'external')
@@ -101,7 +101,7 @@ function listing(name: string, unit: Listing['unit'], columns: string[], all: st
 }
 
 /** The rows of the primaries. */
-function listTables(name: string, db: Database, now: number): Listing[] {
+function listTables(name: string, db: SimulatedDatabase, now: number): Listing[] {
   db.advanceTo(now);
   return db.tables.map((table) => {
     const columns = Object.keys(table.definition.columns);

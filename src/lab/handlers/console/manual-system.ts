@@ -12,7 +12,7 @@ import { formatStoryTime } from '../story/readable.ts';
 import type { Trail } from '../trail.ts';
 import { codeName } from '../values.ts';
 import { WorkMeter } from '../work-meter.ts';
-import type { Action, CallFault, ClientResponse, Listing, Outcome, SendAction } from './actions.ts';
+import type { Action, CallFault, ClientResponse, Listing, ActionOutcome, SendAction } from './actions.ts';
 import { exampleFile, formatIndented, readInput } from './input.ts';
 import { ContentsRecorder } from './listings.ts';
 import { faultAtLast, tellAction } from './tell-action.ts';
@@ -78,7 +78,7 @@ export class ManualSystem {
   }
 
   /** After an outcome with a problem, the system is unusable. */
-  async perform(action: Action): Promise<Outcome> {
+  async perform(action: Action): Promise<ActionOutcome> {
     const { state } = this.#run;
     const { calls, injected } = this.#injector;
     this.#progress = this.#begin(action);
@@ -115,7 +115,7 @@ export class ManualSystem {
     };
   }
 
-  async #send(action: SendAction): Promise<Partial<Outcome>> {
+  async #send(action: SendAction): Promise<Partial<ActionOutcome>> {
     const { components } = this.#run.state;
     for (const connection of components.flatMap(({ calls }) => calls)) connection.arrivals = 0;
     let trail: Trail;
@@ -155,7 +155,7 @@ export class ManualSystem {
     return users.latest as Trail;
   }
 
-  async #advance(ms: number): Promise<Partial<Outcome>> {
+  async #advance(ms: number): Promise<Partial<ActionOutcome>> {
     const { fromMs, toMs, notes } = this.#progress;
     await this.#runFor(ms, () => false);
     if (this.clockMs >= toMs) await this.#finishBackgroundWork();

@@ -2,22 +2,22 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Parts } from '../../challenge/schema.ts';
 import type { Code } from '../handler-run.ts';
 import { configOf, resultOf, type Setup } from '../handlers-fixture.ts';
-import { loopTag, type Action, type Replay } from './actions.ts';
+import { loopTag, type Action, type ConsoleReplay } from './actions.ts';
 import type { InputType } from './input-type.ts';
 import { replayActions } from './replay.ts';
 
 const dayMs = 86_400_000;
 const withNotes = { tables: { notes: { columns: { id: 'string', text: 'string' }, partitionKey: ['id'] } } };
 
-function replay(parts: Parts, handlers: Setup['handlers'], actions: Action[]): Promise<Replay> {
+function replay(parts: Parts, handlers: Setup['handlers'], actions: Action[]): Promise<ConsoleReplay> {
   const setup: Setup = { parts, handlers, workload: () => ({ arrivals: {} }) };
-  return resultOf(replayActions({ ...configOf(setup), actions }, setup as Code)) as Promise<Replay>;
+  return resultOf(replayActions({ ...configOf(setup), actions }, setup as Code)) as Promise<ConsoleReplay>;
 }
 
 const send = (operation: string, input: object = {}): Action => ({ operation, input: JSON.stringify(input) });
 const write = send('write', { text: 'a' });
 const read = send('read', { id: '{{write}}' });
-const outputsOf = ({ outcomes }: Replay) => outcomes.map(({ response }) => response?.output);
+const outputsOf = ({ outcomes }: ConsoleReplay) => outcomes.map(({ response }) => response?.output);
 
 const notes: Setup['handlers'] = ({ crypto, console }) => ({
   async write({ text }, { db }) {
@@ -99,7 +99,7 @@ describe('a loop that only computes', () => {
   type Handler = (iterate: (line: number) => boolean, wait: () => Promise<unknown>) => unknown;
 
   /** Each iteration takes 1 ms. */
-  function replayLoop(handler: Handler): Promise<Replay> {
+  function replayLoop(handler: Handler): Promise<ConsoleReplay> {
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
     onTestFinished(() => clock.mockRestore());

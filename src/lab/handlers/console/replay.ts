@@ -1,6 +1,6 @@
 /** Plays a learner's actions from the start. Runs are deterministic, so nothing has to outlive the sandbox's job. */
 import type { Code } from '../handler-run.ts';
-import type { EndlessLoop, Outcome, Replay, ReplayConfig } from './actions.ts';
+import type { EndlessLoop, ActionOutcome, ConsoleReplay, ReplayConfig } from './actions.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { ManualSystem } from './manual-system.ts';
 
@@ -8,10 +8,10 @@ import { ManualSystem } from './manual-system.ts';
 export async function* replayActions(
   config: ReplayConfig,
   unguarded: Code,
-): AsyncGenerator<number, Replay | EndlessLoop> {
+): AsyncGenerator<number, ConsoleReplay | EndlessLoop> {
   const guard = new LoopGuard();
   const code = guard.watch(unguarded);
-  const outcomes: Outcome[] = [];
+  const outcomes: ActionOutcome[] = [];
   let system = new ManualSystem(config, code);
   for (const [index, action] of config.actions.entries()) {
     yield index;
@@ -28,7 +28,7 @@ export async function* replayActions(
 }
 
 /** The outcome's problem names the handler too, unless that has caught the guard's error. */
-function describeLoop({ failure, line }: EndlessLoop, { problem, story }: Outcome): EndlessLoop {
+function describeLoop({ failure, line }: EndlessLoop, { problem, story }: ActionOutcome): EndlessLoop {
   const isAboutLoop = problem?.line === line && problem.text.endsWith(failure);
   if (!isAboutLoop) return { failure: `See line ${line}. ${failure}`, line };
   const attempts = story?.requests.flatMap((request) => request.attempts ?? []) ?? [];

@@ -6,8 +6,8 @@ import type { Invocation, RunState } from '../invocation.ts';
 import { faultRules } from '../search/faults.ts';
 import type { SentCall } from '../search/injector.ts';
 import { tellStory } from '../story/tell-story.ts';
-import type { Step, Trail } from '../trail.ts';
-import type { CallFault, Outcome } from './actions.ts';
+import type { TrailStep, Trail } from '../trail.ts';
+import type { CallFault, ActionOutcome } from './actions.ts';
 import { formatTimestamp } from './clock.ts';
 
 const maxLanes = 5;
@@ -24,7 +24,7 @@ interface Activity {
   origin: number;
 }
 
-export function tellAction(state: RunState, activity: Activity): Outcome {
+export function tellAction(state: RunState, activity: Activity): ActionOutcome {
   const { calls, invocations, isRequest, origin } = activity;
   const trails = chooseTrails(activity);
   const evidence = trails.slice(0, maxLanes);
@@ -80,7 +80,7 @@ function chooseTrails({ trails, calls, stop, isRequest }: Activity): Trail[] {
 }
 
 /** A step that goes to several shards counts once. */
-function occurrenceOf(step: Step, calls: readonly SentCall[]): number {
+function occurrenceOf(step: TrailStep, calls: readonly SentCall[]): number {
   const alike = calls.filter((other) => other.step.handler === step.handler && other.step.call === step.call);
   return [...new Set(alike.map((other) => other.step))].indexOf(step) + 1;
 }

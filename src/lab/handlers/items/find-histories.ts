@@ -13,7 +13,7 @@ import type { Code } from '../handler-run.ts';
 import { repeatRun, type RunRecipe } from '../prepare-run.ts';
 import { digestOf } from '../stepping/attempt-ref.ts';
 import { formatStoryTime, ValuePrinter, wideLimits } from '../story/readable.ts';
-import type { Step } from '../trail.ts';
+import type { TrailStep } from '../trail.ts';
 import { ItemLog, type LogEntry } from './item-log.ts';
 import { collectItems, findRelatedItems, servingsOf, type Item, type RelatedItem } from './related-items.ts';
 import { tellItem, type Telling } from './tell-item.ts';
@@ -27,7 +27,7 @@ const longHistory = { before: 300, after: 100 };
 const toleranceMs = 0.001;
 
 interface Subject {
-  step: Step | undefined;
+  step: TrailStep | undefined;
   items: RelatedItem[];
 }
 
@@ -86,7 +86,10 @@ function describeItem(item: RelatedItem, withEvents: boolean, telling: Telling):
 }
 
 /** Reads are most of a log, and only the subject's are shown. A write that changes nothing is served as a read. */
-function withoutOtherReads({ entries }: ItemLog, isSubject: (step: Step | undefined) => boolean): LogEntry[] {
+function withoutOtherReads(
+  { entries }: ItemLog,
+  isSubject: (step: TrailStep | undefined) => boolean,
+): LogEntry[] {
   const reads = new Set(entries.filter(({ kind }) => kind === 'sent-read').map(({ step }) => step));
   return entries.filter(({ step }) => !reads.has(step) || isSubject(step));
 }

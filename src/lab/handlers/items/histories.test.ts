@@ -7,7 +7,7 @@ import { configOf, resultOf, run, type Setup } from '../handlers-fixture.ts';
 import { repeatRun } from '../prepare-run.ts';
 import { targetOf } from '../stepping/attempt-ref.ts';
 import { clockOf, type Clock } from '../stores/stores-fixture.ts';
-import type { Step } from '../trail.ts';
+import type { TrailStep } from '../trail.ts';
 import { answerFrom, findHistories } from './find-histories.ts';
 import { ItemLog } from './item-log.ts';
 
@@ -22,7 +22,7 @@ async function record(setup: Setup, cacheEntries = 100) {
   Object.assign(config.design.parts['cache'] ?? {}, { entries: cacheEntries });
   await resultOf(repeatRun(config, { ...(setup as Code), itemLog }));
   const reads = itemLog.entries.flatMap(({ kind, step }) => (kind === 'sent-read' && step ? [step] : []));
-  const ask = (step: Step | undefined, only?: string): ItemGroup[] => {
+  const ask = (step: TrailStep | undefined, only?: string): ItemGroup[] => {
     const call = step && targetOf(step);
     return (call && answerFrom(itemLog, { subject: { call }, only }).groups) ?? [];
   };

@@ -1,5 +1,5 @@
 /** Everything that happens to the rows, cache entries and objects of a run, in order. Only a repeat of a run keeps one. */
-import type { Access, Step } from '../trail.ts';
+import type { Access, TrailStep } from '../trail.ts';
 
 export interface TransactionState {
   /** Undefined while it is open, and if it never ends. */
@@ -10,7 +10,7 @@ export interface LoggedEvent {
   /** A call is `sent` with the keys that it names, and may then be served as a `read` or a `write`. */
   kind: 'sent-read' | 'sent-write' | 'read' | 'write' | 'evicted' | 'failover';
   component: string | undefined;
-  step?: Step;
+  step?: TrailStep;
   transaction?: TransactionState | undefined;
   list: () => Access[];
 }
@@ -39,7 +39,7 @@ export class ItemLog {
 
   /** A handler makes a call about these items. `after` has the columns of a row that the call gives. */
   addCall(
-    step: Step,
+    step: TrailStep,
     isWrite: boolean,
     items: readonly Partial<Access>[],
     transaction?: TransactionState,

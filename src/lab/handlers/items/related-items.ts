@@ -1,16 +1,16 @@
 /** The items that bear on a call: those that it used, and the rows that a query could have returned. */
 import type { ChangeKind, Relation } from '../../model/item-history.ts';
 import { matches, type Filter } from '../stores/query.ts';
-import type { Row } from '../stores/sorted-rows.ts';
+import type { StoredRow } from '../stores/sorted-rows.ts';
 import { itemOf } from '../story/journal.ts';
-import type { Access, Step } from '../trail.ts';
+import type { Access, TrailStep } from '../trail.ts';
 import type { ItemLog, LogEntry } from './item-log.ts';
-import { byTime, changesOf, type Change, type Touch } from './timeline.ts';
+import { byTime, changesOf, type TimelineChange, type Touch } from './timeline.ts';
 
 export interface Item extends Pick<Access, 'table' | 'key'> {
   id: string;
   touches: Touch[];
-  changes: Change[];
+  changes: TimelineChange[];
 }
 
 export type RelatedItem = Item & { relation: Relation };
@@ -31,7 +31,7 @@ export function collectItems({ clock }: ItemLog, entries: readonly LogEntry[]): 
 }
 
 /** When a store served a call, as once for each shard. If none did, when it was sent. */
-export function servingsOf({ entries }: ItemLog, step: Step): LogEntry[] {
+export function servingsOf({ entries }: ItemLog, step: TrailStep): LogEntry[] {
   const own = entries.filter((entry) => entry.step === step);
   const served = own.filter(({ kind }) => kind === 'read' || kind === 'write');
   return served.length > 0 ? served : own;
@@ -39,7 +39,7 @@ export function servingsOf({ entries }: ItemLog, step: Step): LogEntry[] {
 
 export function findRelatedItems(
   items: readonly Item[],
-  step: Step,
+  step: TrailStep,
   servings: readonly LogEntry[],
 ): RelatedItem[] {
   const used = items.filter(({ touches }) => touches.some(({ entry }) => entry.step === step));
@@ -54,16 +54,16 @@ export function findRelatedItems(
   return [...related, ...others.reverse().map((item): RelatedItem => ({ ...item, relation: 'other' }))];
 }
 
-function lastChangeBefore({ changes }: Item, entry: LogEntry | undefined): Change | undefined {
+function lastChangeBefore({ changes }: Item, entry: LogEntry | undefined): TimelineChange | undefined {
   return entry && changes.findLast((change) => byTime(change, entry) < 0);
 }
 
-function relateToQuery(rows: readonly Item[], step: Step, servings: readonly LogEntry[]): RelatedItem[] {
+function relateToQuery(rows: readonly Item[], step: TrailStep, servings: readonly LogEntry[]): RelatedItem[] {
   const byValue = new Map<unknown, Item>();
   for (const row of rows) {
     for (const { entry, access } of row.touches) if (entry.step === step) byValue.set(access.after, row);
   }
-  const result = (step.result?.value ?? []) as Row[];
+  const result = (step.result?.value ?? []) as StoredRow[];
   const returned = new Set(result.flatMap((value) => byValue.get(value) ?? []));
   const missed = rows.filter((row) => !returned.has(row));
   return [
@@ -90,8 +90,8 @@ function relateMissedRow(
 ): Relation | undefined {
   const fits = (value: unknown, some = filters): boolean =>
     value !== undefined &&
-    some.every(({ column }) => column in (value as Row)) &&
-    matches(some, value as Row);
+    some.every(({ column }) => column in (value as StoredRow)) &&
+    matches(some, value as StoredRow);
   const last = lastChangeBefore(row, servings[0]);
   const earlier = row.changes.slice(0, last ? row.changes.indexOf(last) + 1 : 0);
   const hasMatched = earlier.some(({ value }) => fits(value));

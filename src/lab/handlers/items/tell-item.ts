@@ -2,14 +2,14 @@
 import type { Actor, ItemEvent } from '../../model/item-history.ts';
 import { targetOf } from '../stepping/attempt-ref.ts';
 import { formatStoryTime, type ValuePrinter } from '../story/readable.ts';
-import type { Step } from '../trail.ts';
+import type { TrailStep } from '../trail.ts';
 import type { LogEntry } from './item-log.ts';
 import type { RelatedItem } from './related-items.ts';
-import { byTime, idleWritesOf, momentOf, type Moment } from './timeline.ts';
+import { byTime, idleWritesOf, momentOf, type ItemMoment } from './timeline.ts';
 
 export interface Telling {
   /** The step that the question is about, and when the store served it. */
-  subject: Step | undefined;
+  subject: TrailStep | undefined;
   servings: readonly LogEntry[];
   printer: ValuePrinter;
   formatTime: (time: number) => string;
@@ -19,14 +19,14 @@ export interface Telling {
 
 export function tellItem(item: RelatedItem, telling: Telling): ItemEvent[] {
   const { subject, kept } = telling;
-  const isSubject = ({ step, commit }: Moment): boolean =>
+  const isSubject = ({ step, commit }: ItemMoment): boolean =>
     subject !== undefined && (step === subject || commit === subject);
   const writes = [...item.changes, ...idleWritesOf(item.touches, item.changes)];
   const reads = writes.some(isSubject) ? [] : readsOf(item, telling);
   const moments = [...writes, ...reads].sort(byTime);
   const centre = moments.some(isSubject) ? moments.findLastIndex(isSubject) : moments.length;
   // Many writes without an effect must not push out the one that counts.
-  const changes = new Set<Moment>(item.changes);
+  const changes = new Set<ItemMoment>(item.changes);
   const lastChange = moments.findLastIndex((moment, index) => index < centre && changes.has(moment));
   const events: ItemEvent[] = [];
   for (const [index, moment] of moments.entries()) {
@@ -39,7 +39,7 @@ export function tellItem(item: RelatedItem, telling: Telling): ItemEvent[] {
 }
 
 /** The subject's reads of an item. A connection that retries has several. */
-function readsOf({ touches, relation }: RelatedItem, { subject, servings }: Telling): Moment[] {
+function readsOf({ touches, relation }: RelatedItem, { subject, servings }: Telling): ItemMoment[] {
   const last = servings.at(-1);
   if (!last || relation === 'other') return [];
   if (last.kind === 'write') return [];
@@ -53,7 +53,7 @@ function readsOf({ touches, relation }: RelatedItem, { subject, servings }: Tell
   }));
 }
 
-function tellMoment(moment: Moment, isSubject: boolean, { printer, formatTime }: Telling): ItemEvent {
+function tellMoment(moment: ItemMoment, isSubject: boolean, { printer, formatTime }: Telling): ItemEvent {
   const { kind, at, isInitial, access, ttl, commit } = moment;
   const step = kind === 'expired' ? ttl?.step : moment.step;
   const isWrite = kind !== 'read' && kind !== 'unchanged';
@@ -69,7 +69,10 @@ function tellMoment(moment: Moment, isSubject: boolean, { printer, formatTime }:
   };
 }
 
-function tellTtl({ kind, ttl, previousTtl }: Moment, formatTime: Telling['formatTime']): ItemEvent['ttl'] {
+function tellTtl(
+  { kind, ttl, previousTtl }: ItemMoment,
+  formatTime: Telling['formatTime'],
+): ItemEvent['ttl'] {
   if (!ttl) return previousTtl && { effect: 'removed' };
   const { setAt, endsAt } = ttl;
   const period = {
@@ -83,7 +86,7 @@ function tellTtl({ kind, ttl, previousTtl }: Moment, formatTime: Telling['format
 }
 
 /** Undefined if the step happened to a component. */
-function actorOf(step: Step, commit: Step | undefined, printer: ValuePrinter): Actor | undefined {
+function actorOf(step: TrailStep, commit: TrailStep | undefined, printer: ValuePrinter): Actor | undefined {
   const { attempt, causes, line } = step;
   const names = [...new Set(causes.map(({ name }) => name))];
   const name = attempt?.handler ?? names[0];

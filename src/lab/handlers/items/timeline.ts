@@ -1,7 +1,7 @@
 /** What has happened to one item. Stores drop expired items lazily, so an expiry follows from the TTL that was stored. */
 import { isRecord } from '../../../domain/is-record.ts';
 import type { ChangeKind, EventKind, IdleKind } from '../../model/item-history.ts';
-import type { Access, Step } from '../trail.ts';
+import type { Access, TrailStep } from '../trail.ts';
 import type { LogEntry } from './item-log.ts';
 
 /** The part of a log entry that concerns one item. */
@@ -14,40 +14,40 @@ export interface Touch {
 export interface Ttl {
   setAt: number;
   endsAt: number;
-  step: Step | undefined;
+  step: TrailStep | undefined;
 }
 
-export interface Moment {
+export interface ItemMoment {
   kind: EventKind;
   at: number;
   /** Orders the moments that have the same time. */
   index: number;
   isInitial: boolean;
   /** The call, and in a transaction also the commit that has applied it. */
-  step?: Step | undefined;
-  commit?: Step | undefined;
+  step?: TrailStep | undefined;
+  commit?: TrailStep | undefined;
   access?: Access | undefined;
   ttl?: Ttl | undefined;
   previousTtl?: Ttl | undefined;
 }
 
-export interface Change extends Moment {
+export interface TimelineChange extends ItemMoment {
   kind: ChangeKind;
   /** What the store holds from then on. */
   value: unknown;
 }
 
-export const byTime = (a: Pick<Moment, 'at' | 'index'>, b: Pick<Moment, 'at' | 'index'>): number =>
+export const byTime = (a: Pick<ItemMoment, 'at' | 'index'>, b: Pick<ItemMoment, 'at' | 'index'>): number =>
   a.at - b.at || a.index - b.index;
 
-export function momentOf<Kind extends EventKind>(kind: Kind, entry: LogEntry): Moment & { kind: Kind } {
+export function momentOf<Kind extends EventKind>(kind: Kind, entry: LogEntry): ItemMoment & { kind: Kind } {
   const { at, index, isInitial, step } = entry;
   return { kind, at, index, isInitial, step };
 }
 
 /** Up to `endAt`, the oldest first. */
-export function changesOf(touches: readonly Touch[], endAt: number): Change[] {
-  const changes: Change[] = [];
+export function changesOf(touches: readonly Touch[], endAt: number): TimelineChange[] {
+  const changes: TimelineChange[] = [];
   const expireBy = (time: number): void => {
     const last = changes.at(-1);
     if (last?.value === undefined || !last.ttl || last.ttl.endsAt > time) return;
@@ -64,7 +64,7 @@ export function changesOf(touches: readonly Touch[], endAt: number): Change[] {
   return changes;
 }
 
-function changeOf({ entry, access }: Touch, earlier: readonly Change[]): Change | undefined {
+function changeOf({ entry, access }: Touch, earlier: readonly TimelineChange[]): TimelineChange | undefined {
   const { after: value, expiresAt = Infinity, statement = entry.step } = access;
   const last = earlier.at(-1);
   const exists = last?.value !== undefined;
@@ -89,13 +89,13 @@ function changeOf({ entry, access }: Touch, earlier: readonly Change[]): Change 
 }
 
 /** The options of a write are its last argument. */
-function ttlMsOf(write: Step | undefined): number | undefined {
+function ttlMsOf(write: TrailStep | undefined): number | undefined {
   const options = write?.args?.at(-1);
   return isRecord(options) ? (options['ttlMs'] as number | undefined) : undefined;
 }
 
 /** The writes that were made, but are not among the changes. */
-export function idleWritesOf(touches: readonly Touch[], changes: readonly Change[]): Moment[] {
+export function idleWritesOf(touches: readonly Touch[], changes: readonly TimelineChange[]): ItemMoment[] {
   const applied = new Set(changes.map(({ step }) => step));
   const servings = touches.filter(({ entry }) => entry.kind === 'read' || entry.kind === 'write');
   const served = new Map(servings.map((touch) => [touch.entry.step, touch]));

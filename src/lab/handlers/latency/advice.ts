@@ -1,10 +1,10 @@
 /** The component and the call behind a missed objective. A call is named only with a measured share of the harm. */
 import { sum } from '../../../domain/sum.ts';
-import type { Recorder } from '../../engine/metrics/recorder.ts';
+import type { MetricsRecorder } from '../../engine/metrics/recorder.ts';
 import { blameTime } from '../../model/analysis/blame.ts';
 import { highUtilisation } from '../../model/analysis/saturation.ts';
 import type { Design } from '../../model/design.ts';
-import type { Blame, Violation } from '../../model/findings.ts';
+import type { Blame, ObjectiveViolation } from '../../model/findings.ts';
 import { displayName, formatPercent } from '../../model/format.ts';
 import type { CallCost, HandlerFindings } from '../../model/handler-findings.ts';
 import type { SimulationResult } from '../../model/result.ts';
@@ -14,8 +14,9 @@ import type { WaitLog } from './wait-log.ts';
 /** A call with a smaller share of the work or of the time is one of many. */
 export const minAdvisedShare = 1 / 3;
 
-export const isAboutLatency = ({ rule }: Violation): boolean => rule === 'p99Ms' || rule === 'faultP99Ms';
-const isAboutErrors = ({ rule }: Violation): boolean => rule === 'errors' || rule === 'faultErrors';
+export const isAboutLatency = ({ rule }: ObjectiveViolation): boolean =>
+  rule === 'p99Ms' || rule === 'faultP99Ms';
+const isAboutErrors = ({ rule }: ObjectiveViolation): boolean => rule === 'errors' || rule === 'faultErrors';
 
 export function findBlame(design: Design, result: SimulationResult): Blame | undefined {
   return blameLock(design, result) ?? blameSilence(design, result) ?? result.explanation.blame;
@@ -43,7 +44,7 @@ export function advise(
   design: Design,
   result: SimulationResult,
   allCalls: readonly CallCost[],
-  { waits, recorder }: { waits: WaitLog; recorder: Recorder },
+  { waits, recorder }: { waits: WaitLog; recorder: MetricsRecorder },
 ): HandlerFindings['advice'] {
   const blamed = result.explanation.blame?.part;
   if (blamed === undefined || design.parts[blamed]?.kind === 'queue') return undefined;

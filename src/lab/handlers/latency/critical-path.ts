@@ -1,5 +1,5 @@
 /** The critical path of a request: the waits that followed each other, without gaps, from its start to its end. */
-import { activities, decodePlace, encodePlace, Trace } from '../../engine/metrics/trace.ts';
+import { activities, decodePlace, encodePlace, CallTrace } from '../../engine/metrics/trace.ts';
 import type { TraceTotals } from '../../engine/metrics/recorder.ts';
 import type { HandlerTiming, RequestTiming, Wait, WaitLog } from './wait-log.ts';
 
@@ -40,11 +40,11 @@ export function samplePaths({ missed }: WaitLog, totals: TraceTotals): Segment[]
 export function fillTotals(log: WaitLog, totals: TraceTotals): void {
   const paths = samplePaths(log, totals);
   totals.traced = paths.length;
-  totals.sum = new Trace(0);
+  totals.sum = new CallTrace(0);
   for (const { place, from, to } of paths.flat()) totals.sum.add(place, to - from);
 }
 
-function segmentsOf({ places, ms }: Trace, start: number): Segment[] {
+function segmentsOf({ places, ms }: CallTrace, start: number): Segment[] {
   let to = start;
   return places.map((place, index) => {
     const from = to;

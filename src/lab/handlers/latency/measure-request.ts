@@ -1,6 +1,6 @@
 /** Where the time of one request went, by call. */
 import type { ComponentState } from '../../engine/core/state.ts';
-import { decodePlace, type Trace } from '../../engine/metrics/trace.ts';
+import { decodePlace, type CallTrace } from '../../engine/metrics/trace.ts';
 import { sum } from '../../../domain/sum.ts';
 import type { RequestTime, Setbacks, TimePart } from '../../model/request-time.ts';
 import { criticalPath, toleranceMs } from './critical-path.ts';
@@ -43,7 +43,7 @@ function addSpan(total: TimePart, place: number, ms: number, components: readonl
   else total.spans.push({ part, activity, ms });
 }
 
-function addSetbacks(total: Setbacks, { retries, timeouts, timeoutMs }: Trace): void {
+function addSetbacks(total: Setbacks, { retries, timeouts, timeoutMs }: CallTrace): void {
   total.retries += retries;
   total.timeouts += timeouts;
   total.timeoutMs ??= timeoutMs;

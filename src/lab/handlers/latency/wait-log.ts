@@ -4,7 +4,7 @@
  */
 import type { Instance } from '../../engine/core/state.ts';
 import type { TraceTotals } from '../../engine/metrics/recorder.ts';
-import type { Trace } from '../../engine/metrics/trace.ts';
+import type { CallTrace } from '../../engine/metrics/trace.ts';
 import type { CallSite } from '../call-sites.ts';
 import type { Trail } from '../trail.ts';
 
@@ -22,7 +22,7 @@ export interface Wait {
   owner: HandlerTiming | undefined;
   site: CallSite | undefined;
   /** Of a service's call that has ended. */
-  trace: Trace | undefined;
+  trace: CallTrace | undefined;
 }
 
 /** One run of a handler. */
@@ -37,7 +37,7 @@ export interface HandlerTiming {
 /** A client's request. In its trace, each run of its handler is one span. */
 export interface RequestTiming {
   sentAt: number;
-  trace: Trace;
+  trace: CallTrace;
   handlers: HandlerTiming[];
 }
 
@@ -52,7 +52,7 @@ export class WaitLog {
     this.#clock = clock;
   }
 
-  startRequest(trail: Trail, trace: Trace): void {
+  startRequest(trail: Trail, trace: CallTrace): void {
     this.#inFlight.set(trail, { sentAt: this.#clock.now, trace, handlers: [] });
   }
 
@@ -84,7 +84,7 @@ export class WaitLog {
     return wait;
   }
 
-  end(wait: Wait, trace?: Trace): void {
+  end(wait: Wait, trace?: CallTrace): void {
     wait.to = this.#clock.now;
     wait.trace = trace;
     if (this.#latest?.to === wait.to) wait.endedWith = this.#latest;

@@ -6,8 +6,8 @@ import {
   configOf,
   resultOf,
   run,
-  type Handler,
-  type Handlers,
+  type TestHandler,
+  type TestHandlers,
   type Setup,
   type TestWorkload,
 } from '../handlers-fixture.ts';
@@ -19,17 +19,17 @@ import { explain } from './explain.ts';
 const table = { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] };
 const db = { tables: { rows: table, other: table } };
 
-const sound: Handlers = {
+const sound: TestHandlers = {
   write: (_, { db }) => db.rows.increment({ id: 1 }, { n: 1 }),
   read: async (_, { db }) => (await db.rows.get({ id: 1 }))?.n ?? 0,
 };
 
-const readThenWrite: Handler = async (_, { db }) => {
+const readThenWrite: TestHandler = async (_, { db }) => {
   const row = await db.rows.get({ id: 1 });
   await db.rows.put({ id: 1, n: (row?.n ?? 0) + 1 });
 };
 
-const swallowing: Handler = (_, { db }) => db.rows.increment({ id: 1 }, { n: 1 }).catch(() => null);
+const swallowing: TestHandler = (_, { db }) => db.rows.increment({ id: 1 }, { n: 1 }).catch(() => null);
 
 interface Counting {
   faults?: FaultKind[];
@@ -54,7 +54,7 @@ function counting({ faults = [], anyOrder, play, isChecked = () => true }: Count
   };
 }
 
-function setUp(handlers: Handlers, changes: Partial<Setup> = {}): Setup {
+function setUp(handlers: TestHandlers, changes: Partial<Setup> = {}): Setup {
   const all = { ...sound, ...handlers };
   return { parts: { db }, handlers: () => all, workload: counting(), explore: { pauseMs: 100 }, ...changes };
 }
@@ -63,7 +63,7 @@ async function rerunsOf(setup: Setup, history: RecordedHistory | undefined, inva
   return (await resultOf(explain({ ...configOf(setup), history }, setup as Code, invariant))).reruns;
 }
 
-async function explained(handlers: Handlers, changes?: Partial<Setup>) {
+async function explained(handlers: TestHandlers, changes?: Partial<Setup>) {
   const setup = setUp(handlers, changes);
   const {
     stories: [story],
@@ -82,7 +82,7 @@ const failsInTurn = [{ change: 'one-at-a-time', outcome: 'fails' }];
 const traffic = { explore: undefined, rates: { read: 0, write: 60 } };
 
 describe('a mistake in logic blames no call', () => {
-  const mistakes: Record<string, Handlers> = {
+  const mistakes: Record<string, TestHandlers> = {
     'a handler without state answers without a call, after a restart': { read: () => 0 },
     'a query reaches its limit, and its rows are then used wrongly': {
       write: ({ id }, { db }) => db.rows.put({ id, n: id }),
@@ -109,7 +109,7 @@ describe('a mistake in logic blames no call', () => {
 });
 
 test('of two TTLs, the one that matters is named', async () => {
-  const handlers = ({ [lineTag]: inLine }: Stored): Handlers => ({
+  const handlers = ({ [lineTag]: inLine }: Stored): TestHandlers => ({
     ...sound,
     async write({ id }, { db }) {
       await db.other.put(...inLine(3, { id, n: 1 }, { ttlMs: 50 }));
@@ -120,7 +120,7 @@ test('of two TTLs, the one that matters is named', async () => {
   expect(reruns).toEqual([{ change: 'without-expiry', store: 'rows', lines: [4], outcome: 'passes' }]);
 });
 
-function inMemory(): Handlers {
+function inMemory(): TestHandlers {
   let count = 0;
   return { write: () => (count += 1), read: () => count };
 }
@@ -155,7 +155,7 @@ describe('a race', () => {
   });
 
   test('between workers is not said to fail with one request at a time', async () => {
-    const handlers: Handlers = {
+    const handlers: TestHandlers = {
       write: ({ id }, { queue }) => id === 1 && Promise.all([queue.publish({}), queue.publish({})]),
       queue: readThenWrite,
     };
@@ -190,7 +190,7 @@ describe('faults', () => {
   });
 
   test('the second stays at its call when the first is taken out', async () => {
-    const write: Handler = async (input, context) => {
+    const write: TestHandler = async (input, context) => {
       const look = () => context.db.other.get({ id: 1 });
       await look().catch(look);
       await swallowing(input, context);

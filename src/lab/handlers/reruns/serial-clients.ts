@@ -1,7 +1,7 @@
 /** Makes the clients of a workload send one request at a time, and finds out what such a run can show. */
 import type { Code } from '../handler-run.ts';
 import type { Journal } from '../story/journal.ts';
-import { relevance, type Attempt, type Trail } from '../trail.ts';
+import { relevance, type HandlerAttempt, type Trail } from '../trail.ts';
 import type { Exchange } from '../workload.ts';
 
 type World = Parameters<Code['workload']>[0];
@@ -77,7 +77,7 @@ export class SerialClients {
 }
 
 /** A job that only reads cannot disturb anything. */
-function isIdleJob({ role, calls }: Attempt): boolean {
+function isIdleJob({ role, calls }: HandlerAttempt): boolean {
   return role === 'job' && calls.every(({ reads, writes }) => reads && !writes);
 }
 

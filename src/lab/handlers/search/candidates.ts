@@ -3,13 +3,13 @@ import type { RaceOrder, RecordedHistory } from '../../model/handler-findings.ts
 import type { Invocation } from '../invocation.ts';
 import type { FaultKind } from '../workload.ts';
 import { faultKinds, faultRules, secondFaults } from './faults.ts';
-import type { Plan, SentCall } from './injector.ts';
+import type { InjectionPlan, SentCall } from './injector.ts';
 
 /** A history that has not been tried yet. */
 export interface Candidate {
   story: string;
   order: RaceOrder;
-  plan: Plan;
+  plan: InjectionPlan;
   /** How many calls the story makes without this fault. */
   length: number;
   /** How many earlier calls of the story come from the same line. A bounded search leaves out the highest. */

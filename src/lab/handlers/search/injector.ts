@@ -7,12 +7,12 @@ import type { FaultInjector, InjectedFault, Invocation } from '../invocation.ts'
 import { nextHop } from '../routes.ts';
 import type { CacheNodes } from '../stores/cache-nodes.ts';
 import type { Done, Task } from '../task.ts';
-import { addStep, moveStep, raiseRelevance, relevance, type Step } from '../trail.ts';
+import { addStep, moveStep, raiseRelevance, relevance, type TrailStep } from '../trail.ts';
 import type { FaultKind } from '../workload.ts';
 import type { CallFacts } from './faults.ts';
 
 /** By the index of a call. Runs are deterministic, so two histories are the same up to their first different fault. */
-export type Plan = ReadonlyMap<number, FaultKind>;
+export type InjectionPlan = ReadonlyMap<number, FaultKind>;
 
 type RaceStep = () => Promise<unknown>;
 
@@ -20,7 +20,7 @@ type RaceStep = () => Promise<unknown>;
 export interface SentCall extends CallFacts {
   index: number;
   invocation: Invocation;
-  step: Step;
+  step: TrailStep;
   /** Whether the second step of a race was still waiting to start. */
   isBeforeRival: boolean;
 }
@@ -28,7 +28,7 @@ export interface SentCall extends CallFacts {
 /** A call on its way. `send` passes it to the engine, and `answer` gives the handler an outcome. */
 interface Intercepted {
   invocation: Invocation;
-  step: Step;
+  step: TrailStep;
   to: ComponentState;
   send: (done: Done) => void;
   answer: Done;
@@ -40,19 +40,19 @@ const noticeMs = 1;
 export class Injector implements FaultInjector {
   readonly calls: SentCall[] = [];
   readonly injected: FaultKind[] = [];
-  readonly steps: Step[] = [];
+  readonly steps: TrailStep[] = [];
   readonly hits: InjectedFault[] = [];
   /** The orders in which the races so far could differ from the written one. */
   readonly otherOrders = new Set<RaceOrder>();
   readonly pauseMs: number;
   readonly #order: RaceOrder;
-  readonly #plan: Pick<Plan, 'get'>;
+  readonly #plan: Pick<InjectionPlan, 'get'>;
   readonly #pause: string;
   #isArmed = false;
   #outage: { of: ComponentState; until: number } | undefined;
   #startRival: (() => void) | undefined;
 
-  constructor(plan: Pick<Plan, 'get'>, pauseMs: number, order: RaceOrder = 'written') {
+  constructor(plan: Pick<InjectionPlan, 'get'>, pauseMs: number, order: RaceOrder = 'written') {
     this.#order = order;
     this.#plan = plan;
     this.pauseMs = pauseMs;
@@ -97,7 +97,7 @@ export class Injector implements FaultInjector {
     await rival;
   }
 
-  send(invocation: Invocation, step: Step, task: Task, done: Done): void {
+  send(invocation: Invocation, step: TrailStep, task: Task, done: Done): void {
     const { run, origin } = invocation;
     const { to, isWrite } = task;
     const send = (then: Done): void => run.network.send(origin, task, then);

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from '../handler-api.ts';
-import { run, type Handler, type Handlers, type Setup, type TestWorkload } from '../handlers-fixture.ts';
+import {
+  run,
+  type TestHandler,
+  type TestHandlers,
+  type Setup,
+  type TestWorkload,
+} from '../handlers-fixture.ts';
 import { formatStory } from '../story/story-text.ts';
 import type { FaultKind, Story } from '../workload.ts';
 import { faultKinds } from './faults.ts';
@@ -9,14 +15,14 @@ const tables = {
   counts: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] },
   seen: { columns: { request: 'number' }, partitionKey: ['request'] },
 };
-const read: Handler = async (_, { db }) => (await db.counts.get({ id: 1 }))?.n ?? 0;
-const increment: Handler = (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 });
-const once: Handler = (request, { db }) =>
+const read: TestHandler = async (_, { db }) => (await db.counts.get({ id: 1 }))?.n ?? 0;
+const increment: TestHandler = (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 });
+const once: TestHandler = (request, { db }) =>
   db.transaction(async (tx: Stored) => {
     if (await tx.seen.insert({ request })) await tx.counts.increment({ id: 1 }, { n: 1 });
   });
-const publish: Handler = (request, { queue }) => queue.publish(request);
-const consume: Handler = async (requests, context) => {
+const publish: TestHandler = (request, { queue }) => queue.publish(request);
+const consume: TestHandler = async (requests, context) => {
   for (const request of requests) await once(request, context);
 };
 const withQueue = { queue: { workers: 2, batch: 10, calls: [{ to: 'db' }] } };
@@ -45,7 +51,10 @@ function counting(story: Partial<Story> = {}, readsAtOnce = false): TestWorkload
   };
 }
 
-async function search(handlers: Handlers | Setup['handlers'], rest: Partial<Setup> & { db?: object } = {}) {
+async function search(
+  handlers: TestHandlers | Setup['handlers'],
+  rest: Partial<Setup> & { db?: object } = {},
+) {
   const { db, parts, ...setup } = rest;
   const result = await run({
     parts: { db: { tables, ...db }, ...parts },
@@ -85,7 +94,7 @@ describe('a sound design passes', () => {
   });
 
   test('however many promises it awaits between two calls', async () => {
-    const write: Handler = async (request, context) => {
+    const write: TestHandler = async (request, context) => {
       for (let count = 0; count < 5_000; count += 1) await Promise.resolve();
       await once(request, context);
     };
@@ -107,7 +116,7 @@ describe('a sound design passes', () => {
 });
 
 interface Flawed {
-  handlers: Handlers | Setup['handlers'];
+  handlers: TestHandlers | Setup['handlers'];
   setup?: Partial<Setup> & { db?: object };
   readsAtOnce?: boolean;
   shows: RegExp;
@@ -213,13 +222,13 @@ describe('the order of a race', () => {
       return { ...options, arrivals: {}, stories: { Raise: { play, faults: ['pause'], ...story } }, audit };
     };
   }
-  const raise: Handler = async (n, { db }) => {
+  const raise: TestHandler = async (n, { db }) => {
     if (Number(await read({}, { db })) < n) await db.counts.put({ id: 1, n });
   };
 
   test('is also reversed with `anyOrder`, which finds a mistake that needs the second step to be held up', async () => {
     // The first step is slow, so that it also wins if both start at once.
-    const write: Handler = async (n, context) => {
+    const write: TestHandler = async (n, context) => {
       if (n === 2) for (let count = 0; count < 20; count += 1) await read({}, context);
       await raise(n, context);
     };
@@ -243,7 +252,7 @@ describe('the order of a race', () => {
 
   test('lets one step overtake the retry of the other with `anyOrder`', async () => {
     // It recognises only a repeat of the latest request.
-    const write: Handler = (request, { db }) =>
+    const write: TestHandler = (request, { db }) =>
       db.transaction(async (tx: Stored) => {
         const latest = await tx.counts.get({ id: 2 });
         if (latest?.n === request) return;
@@ -276,14 +285,14 @@ test('a late write can undo a later one, but a late commit cannot', async () => 
       if (last.output !== 2) world.fail('undone', 'The older value has won.', [last]);
     },
   });
-  const put: Handler = (n, { db }) => db.counts.put({ id: 1, n });
-  const inTransaction: Handler = (n, { db }) => db.transaction((tx: Stored) => put(n, { db: tx }));
+  const put: TestHandler = (n, { db }) => db.counts.put({ id: 1, n });
+  const inTransaction: TestHandler = (n, { db }) => db.transaction((tx: Stored) => put(n, { db: tx }));
   expect((await search({ write: put }, { workload })).broken).toEqual(['undone']);
   expect((await search({ write: inTransaction }, { workload })).broken).toEqual([]);
 });
 
 test('a second fault follows at a call that only recovery makes', async () => {
-  const write: Handler = async (request, context) => {
+  const write: TestHandler = async (request, context) => {
     try {
       await once(request, context);
     } catch {
@@ -320,7 +329,7 @@ test('a design with very many calls gets a bounded search, which tries every lin
     for (let count = 0; count < 25; count += 1) await cache.get('large');
   };
   const parts = { cache: {} };
-  const after = (last: Handler): Handlers => ({
+  const after = (last: TestHandler): TestHandlers => ({
     write: (request, context) => talk(context).then(() => last(request, context)),
   });
   const sound = await search(after(once), { parts });
@@ -335,7 +344,7 @@ test('a story with a lot of data takes no histories from the others', async () =
     const setup = () => world.call('read', { isLarge: true });
     return { ...script, stories: { Large: { setup }, ...script.stories } };
   };
-  const readMuch: Handler = async ({ isLarge }, context) => {
+  const readMuch: TestHandler = async ({ isLarge }, context) => {
     if (isLarge) {
       await context.cache.set('large', 'x'.repeat(900_000));
       for (let count = 0; count < 6_000; count += 1) await context.cache.get('large');
@@ -347,7 +356,7 @@ test('a story with a lot of data takes no histories from the others', async () =
 });
 
 test('the runs of a job that find nothing new are searched once', async () => {
-  const queue: Handler = (_, { db }) => db.seen.get({ request: 99 });
+  const queue: TestHandler = (_, { db }) => db.seen.get({ request: 99 });
   const historiesWith = async (everyMs: number) =>
     (await search({ write: once, queue }, { parts: { queue: { ...withQueue.queue, everyMs } } })).histories;
   expect([await historiesWith(100), await historiesWith(1_000)]).toEqual([24, 24]);

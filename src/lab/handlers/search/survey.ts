@@ -1,12 +1,12 @@
 /** Plays one story without faults, and then with each single fault, and keeps what happened each time. */
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
-import type { Move } from '../../model/handler-findings.ts';
+import type { FaultMove } from '../../model/handler-findings.ts';
 import { HandlerRun, type Code } from '../handler-run.ts';
 import { WorkMeter } from '../work-meter.ts';
 import type { FaultKind } from '../workload.ts';
 import { historyOf, withFirstFault, withoutFaults, withoutIdleJobs } from './candidates.ts';
 import { faultKinds } from './faults.ts';
-import { Injector, type Plan } from './injector.ts';
+import { Injector, type InjectionPlan } from './injector.ts';
 import { maxSearchSlices } from './search.ts';
 
 /** Yields the share of the survey that is done. The result is that of the history without faults. */
@@ -17,7 +17,7 @@ export async function* survey(
   story: string,
 ): AsyncGenerator<number, Measurement> {
   const meter = new WorkMeter(maxSearchSlices);
-  const prepare = (plan: Plan): { run: HandlerRun; injector: Injector } => {
+  const prepare = (plan: InjectionPlan): { run: HandlerRun; injector: Injector } => {
     const injector = new Injector(plan, pauseMs);
     return { run: new HandlerRun(config, code, meter, { story, injector }), injector };
   };
@@ -31,7 +31,7 @@ export async function* survey(
 
   const { faults = faultKinds } = written;
   const candidates = withFirstFault(withoutFaults(story), calls);
-  const moves: Move[] = [];
+  const moves: FaultMove[] = [];
   for (const { plan } of candidates) {
     const [[call, fault]] = [...plan] as [[number, FaultKind]];
     // A step that goes to several shards is offered once.

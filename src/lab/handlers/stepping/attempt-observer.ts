@@ -1,6 +1,6 @@
 /** Connects the recorder to a simulation, and picks one run of a handler out of it. */
 import type { HandlerObserver, Invocation } from '../invocation.ts';
-import type { Step } from '../trail.ts';
+import type { TrailStep } from '../trail.ts';
 import type { AttemptRecorder } from './attempt-recorder.ts';
 
 type Callable = (...args: unknown[]) => unknown;
@@ -58,7 +58,7 @@ export class AttemptObserver implements HandlerObserver {
     return run as F;
   }
 
-  onCall(invocation: Invocation, step: Step, result: Promise<unknown>): void {
+  onCall(invocation: Invocation, step: TrailStep, result: Promise<unknown>): void {
     if (invocation !== this.invocation) return;
     const { call: name = '', args = [], line } = step;
     // A client passes on the options that the handler has left out.

@@ -5,7 +5,7 @@ import type { AttemptRef, StepTarget } from '../../model/handler-findings.ts';
 import type { Code } from '../handler-run.ts';
 import type { Invocation } from '../invocation.ts';
 import { repeatRun, type RunRecipe } from '../prepare-run.ts';
-import type { Attempt } from '../trail.ts';
+import type { HandlerAttempt } from '../trail.ts';
 import { AttemptObserver } from './attempt-observer.ts';
 import type { AttemptRecorder } from './attempt-recorder.ts';
 import { digestOf, isComplete } from './attempt-ref.ts';
@@ -47,7 +47,7 @@ function isOver({ attempt, isDead }: Invocation, ref: AttemptRef): boolean {
   return attempt.calls.length >= ref.callCount && isComplete(attempt);
 }
 
-function isSame(attempt: Attempt, ref: AttemptRef): boolean {
+function isSame(attempt: HandlerAttempt, ref: AttemptRef): boolean {
   return digestOf(attempt, ref) === ref.digest;
 }
 

@@ -4,11 +4,11 @@ import type { Partition } from '../../engine/demand/work-log.ts';
 import type { ComponentOf } from '../../model/components.ts';
 import type { Scored } from '../handler-api.ts';
 import type { Journal } from '../story/journal.ts';
-import type { Step, Trail } from '../trail.ts';
+import type { TrailStep, Trail } from '../trail.ts';
 import { hashText, type Sized } from '../values.ts';
 import { SortedSet } from './sorted-set.ts';
 
-export interface Entry extends Sized {
+export interface CacheEntry extends Sized {
   expiresAt: number;
   writer: readonly Trail[];
 }
@@ -16,7 +16,10 @@ export interface Entry extends Sized {
 const shownMembers = 4;
 
 /** What a story shows of an entry. A sorted set is changed in place, so the scores of `members` are copied, or else its highest. */
-export function contentsOf(entry: Entry | undefined, members: readonly Scored['member'][] = []): unknown {
+export function contentsOf(
+  entry: CacheEntry | undefined,
+  members: readonly Scored['member'][] = [],
+): unknown {
   if (!(entry?.value instanceof SortedSet)) return entry?.value;
   const set = entry.value;
   if (members.length > 0) {
@@ -31,7 +34,7 @@ export function contentsOf(entry: Entry | undefined, members: readonly Scored['m
 export class CacheNodes implements Contents {
   readonly component: ComponentState;
   /** In the order of use, the oldest first. */
-  readonly #nodes: Map<string, Entry>[];
+  readonly #nodes: Map<string, CacheEntry>[];
   readonly #journal: Journal;
 
   constructor(component: ComponentState, journal: Journal) {
@@ -45,7 +48,7 @@ export class CacheNodes implements Contents {
   }
 
   /** Empties some nodes, or all. Returns the step that a story shows for it. */
-  lose(nodes = this.#nodes): Step {
+  lose(nodes = this.#nodes): TrailStep {
     const what = nodes.length < this.#nodes.length ? 'a node restarts' : 'restarts';
     const step = this.#journal.addEvent(this.component.id, `${what}, and loses its entries`, true);
     for (const node of nodes) {
@@ -57,7 +60,7 @@ export class CacheNodes implements Contents {
   }
 
   /** Some may have expired. */
-  get entries(): [key: string, entry: Entry][] {
+  get entries(): [key: string, entry: CacheEntry][] {
     return this.#nodes.flatMap((node) => [...node]);
   }
 
@@ -69,21 +72,21 @@ export class CacheNodes implements Contents {
     return hashText(key) % this.#nodes.length;
   }
 
-  get(key: string, now: number): Entry | undefined {
+  get(key: string, now: number): CacheEntry | undefined {
     const entry = this.#nodes[this.nodeOf(key)]?.get(key);
     const live = entry && entry.expiresAt > now ? entry : undefined;
     if (entry) this.set(key, live);
     return live;
   }
 
-  set(key: string, entry: Entry | undefined): void {
-    const node = this.#nodes[this.nodeOf(key)] as Map<string, Entry>;
+  set(key: string, entry: CacheEntry | undefined): void {
+    const node = this.#nodes[this.nodeOf(key)] as Map<string, CacheEntry>;
     node.delete(key);
     if (entry) node.set(key, entry);
     if (node.size > (this.component.config as ComponentOf<'cache'>).entries) this.#evictFrom(node);
   }
 
-  #evictFrom(node: Map<string, Entry>): void {
+  #evictFrom(node: Map<string, CacheEntry>): void {
     const key = node.keys().next().value as string;
     node.delete(key);
     this.#journal.items?.add({

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Scored, Stored } from '../handler-api.ts';
 import { run } from '../handlers-fixture.ts';
 import { Journal } from '../story/journal.ts';
-import { CacheNodes, type Entry } from './cache-nodes.ts';
+import { CacheNodes, type CacheEntry } from './cache-nodes.ts';
 import { play } from './stores-fixture.ts';
 
 /** A key's first letter is its type, because a call for another type would end the run. */
@@ -111,7 +111,7 @@ test('a cache behaves like a map with expiry times', async () => {
 
 test('a full node evicts the entry that was used least recently', () => {
   const cache = new CacheNodes({ instances: [{}], config: { entries: 2 } } as never, new Journal(() => 0));
-  const entry: Entry = { value: 1, kb: 0, expiresAt: Infinity, writer: [] };
+  const entry: CacheEntry = { value: 1, kb: 0, expiresAt: Infinity, writer: [] };
   cache.set('a', entry);
   cache.set('b', entry);
   cache.get('a', 0);

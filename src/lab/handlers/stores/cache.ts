@@ -1,10 +1,10 @@
 /** A cache with real values. `handler-api.ts` documents what a handler can call. */
 import { print } from '../../../kit/print.ts';
 import type { Cache, Scored } from '../handler-api.ts';
-import type { Call, Invocation } from '../invocation.ts';
+import type { ActiveCall, Invocation } from '../invocation.ts';
 import type { Reply } from '../task.ts';
 import { codeName, expectKey, LimitError, measure, UsageError, type Sized } from '../values.ts';
-import { contentsOf, type CacheNodes, type Entry } from './cache-nodes.ts';
+import { contentsOf, type CacheNodes, type CacheEntry } from './cache-nodes.ts';
 import { conditionOf, limit, listIn, numberIn, sortedSetIn, valueIn } from './cache-values.ts';
 import { checkOptions, expectType, sealClient, types, type OptionsOf } from './options.ts';
 import { bytesOf, expectMember, expectScored, SortedSet } from './sorted-set.ts';
@@ -44,7 +44,7 @@ const expectAmount = (given: unknown = 1): number => expectType('The amount to a
 const costOfMembers = (count: number): number => memberCost * Math.max(0, count - 1);
 
 /** What a call does at each of its keys. The `size` of the reply is what that adds to the service time of a read. */
-type Use = (key: string, entry: Entry | undefined, call: Call) => Reply;
+type Use = (key: string, entry: CacheEntry | undefined, call: ActiveCall) => Reply;
 
 export class CacheClient implements Cache {
   readonly #cache: CacheNodes;
@@ -187,11 +187,11 @@ export class CacheClient implements Cache {
     });
   }
 
-  #countLookUp(entry: Entry | undefined): void {
+  #countLookUp(entry: CacheEntry | undefined): void {
     this.#cache.component.metrics[entry ? 'hits' : 'misses'] += 1;
   }
 
-  #lookUp(key: string, entry: Entry | undefined): Reply {
+  #lookUp(key: string, entry: CacheEntry | undefined): Reply {
     const value = valueIn(key, entry);
     this.#countLookUp(entry);
     this.#invocation.seen.set(this.#cache.component.id + key, value);
@@ -200,14 +200,19 @@ export class CacheClient implements Cache {
   }
 
   /** A change to an entry keeps its expiry, so `ttlMs` applies only if there is no `changed` entry. */
-  #store(key: string, sized: Sized, changed: Entry | undefined, ttlMs: number | undefined): void {
+  #store(key: string, sized: Sized, changed: CacheEntry | undefined, ttlMs: number | undefined): void {
     const { run, seen, causes } = this.#invocation;
     const expiresAt = changed?.expiresAt ?? run.now() + (ttlMs ?? Infinity);
     seen.delete(this.#cache.component.id + key);
     this.#cache.set(key, expiresAt > run.now() ? { ...sized, expiresAt, writer: causes } : undefined);
   }
 
-  #storeSorted(key: string, set: SortedSet, changed: Entry | undefined, ttlMs: number | undefined): void {
+  #storeSorted(
+    key: string,
+    set: SortedSet,
+    changed: CacheEntry | undefined,
+    ttlMs: number | undefined,
+  ): void {
     if (set.kb > limit.maxKb)
       throw new UsageError(
         `The sorted set at ${print(key)} is larger than 1 MB: give \`sortedAdd\` a \`max\`.`,
@@ -216,7 +221,7 @@ export class CacheClient implements Cache {
   }
 
   /** Applies a call to one key, and records what it has read or changed. */
-  #useKey(key: string, use: Use, call: Call, members: readonly Scored['member'][]): Reply {
+  #useKey(key: string, use: Use, call: ActiveCall, members: readonly Scored['member'][]): Reply {
     const { run } = this.#invocation;
     const entry = this.#cache.get(key, run.now());
     const before = contentsOf(entry, members);

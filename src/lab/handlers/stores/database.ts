@@ -3,27 +3,27 @@ import { print } from '../../../kit/print.ts';
 import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
 import type { Tables } from '../../model/tables.ts';
 import type { Invocation, RunState } from '../invocation.ts';
-import { relevance, type Access, type Step } from '../trail.ts';
+import { relevance, type Access, type TrailStep } from '../trail.ts';
 import { measure } from '../values.ts';
-import { expiryOf, Shard, type Change } from './shard.ts';
-import type { Row } from './sorted-rows.ts';
+import { expiryOf, Shard, type ShardChange } from './shard.ts';
+import type { StoredRow } from './sorted-rows.ts';
 import { TableShape } from './table-shape.ts';
 
 /** A write to one row. */
-export interface Write {
+export interface RowWrite {
   table: TableShape;
-  key: Row;
+  key: StoredRow;
   kb: number;
   /** The row that replaces `before`: undefined deletes it, and false leaves it. May throw a `UsageError`. */
-  change(before: Row | undefined): Row | undefined | false;
+  change(before: StoredRow | undefined): StoredRow | undefined | false;
   /** Set if it replaces a row whatever that holds, and so can lose another request's update. */
   isBlind?: boolean;
   /** In a transaction, the call that made it. */
-  statement?: Step;
+  statement?: TrailStep;
 }
 
 /** `taken`: it would repeat a unique value. */
-export type WriteResult = Change | 'unchanged' | 'taken';
+export type WriteResult = ShardChange | 'unchanged' | 'taken';
 
 /** What a database remembers of each row that has been written. */
 interface RowHistory {
@@ -38,12 +38,12 @@ export const readCost = { seek: 0.1, row: 0.01 };
 /** In units of the service time of a write: each row after the first, and each index entry. */
 export const entryCost = 0.25;
 
-export class Database implements Contents {
+export class SimulatedDatabase implements Contents {
   readonly component: ComponentState;
   readonly tables: readonly TableShape[];
   readonly shards: readonly Shard[];
   readonly #history = new Map<string, RowHistory>();
-  readonly #writers = new WeakMap<Change, Invocation>();
+  readonly #writers = new WeakMap<ShardChange, Invocation>();
   /** Counts the changes of the primaries, so that a transaction checks only what may have changed. */
   version = 0;
   /** The version of each table's last commit, by shard. */
@@ -63,7 +63,7 @@ export class Database implements Contents {
     this.shards = Array.from({ length: component.shards }, () => new Shard());
   }
 
-  shardOf({ table, key }: Pick<Write, 'table' | 'key'>): Shard {
+  shardOf({ table, key }: Pick<RowWrite, 'table' | 'key'>): Shard {
     return this.shards[table.shardOf(key)] as Shard;
   }
 
@@ -96,7 +96,7 @@ export class Database implements Contents {
   }
 
   /** Applies a write to the primary. `commit` or `undo` must follow. */
-  apply(write: Write): WriteResult {
+  apply(write: RowWrite): WriteResult {
     const { primary } = this.shardOf(write);
     const before = primary.get(write.table, write.key);
     const row = write.change(before);
@@ -108,16 +108,16 @@ export class Database implements Contents {
     return change;
   }
 
-  undo(write: Write, result: WriteResult): void {
+  undo(write: RowWrite, result: WriteResult): void {
     if (typeof result === 'string') return;
     this.shardOf(write).primary.apply({ table: write.table, before: result.after, after: result.before });
   }
 
-  commit(write: Write, result: WriteResult, writer: Invocation, step: Step): void {
+  commit(write: RowWrite, result: WriteResult, writer: Invocation, step: TrailStep): void {
     if (typeof result === 'string') return;
     const id = this.component.id + write.table.idOf(write.key);
     const history = this.#historyOf(write);
-    const sawExpiredRow = expiryOf(writer.seen.get(id) as Row | undefined) <= this.#now;
+    const sawExpiredRow = expiryOf(writer.seen.get(id) as StoredRow | undefined) <= this.#now;
     if (write.isBlind && !sawExpiredRow) writer.checkRace(id, result.before, history.writer?.causes, step);
     writer.seen.delete(id);
     const { table, key, statement } = write;
@@ -139,7 +139,7 @@ export class Database implements Contents {
   }
 
   /** The row that a request with these writes locks. Of several, the one that is written most often stands for all. */
-  lockFor(writes: readonly Write[]): RowHistory {
+  lockFor(writes: readonly RowWrite[]): RowHistory {
     const rows = writes.map((write) => this.#historyOf(write));
     for (const row of rows) row.writes += 1;
     return rows.reduce((hottest, row) => (row.writes > hottest.writes ? row : hottest));
@@ -149,7 +149,7 @@ export class Database implements Contents {
   get storedKb(): number {
     if (this.#runWithTtls) this.advanceTo(this.#runWithTtls.now());
     let kb = 0;
-    const add = (row: Row): boolean => {
+    const add = (row: StoredRow): boolean => {
       kb += measure(row, { what: 'A row', maxKb: Infinity }).kb;
       return true;
     };
@@ -159,7 +159,7 @@ export class Database implements Contents {
   }
 
   /** Each row is again what it was before the first of its lost changes. */
-  #logLostChanges(lost: readonly Change[]): void {
+  #logLostChanges(lost: readonly ShardChange[]): void {
     const [writer] = lost.flatMap((change) => this.#writers.get(change) ?? []);
     const list = (): Access[] => {
       const restored = new Map<string, Access>();
@@ -179,7 +179,7 @@ export class Database implements Contents {
     this.#vanishedAt = this.version;
   }
 
-  #historyOf({ table, key }: Write): RowHistory {
+  #historyOf({ table, key }: RowWrite): RowHistory {
     const id = table.idOf(key);
     let history = this.#history.get(id);
     if (!history) {
@@ -191,5 +191,5 @@ export class Database implements Contents {
 }
 
 /** The service time of writing some rows of one shard, in writes. */
-export const writeSize = (writes: readonly Write[]): number =>
+export const writeSize = (writes: readonly RowWrite[]): number =>
   1 + entryCost * (writes.reduce((entries, { table }) => entries + table.indexes.length, 0) - 1);

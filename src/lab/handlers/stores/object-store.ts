@@ -1,10 +1,10 @@
 /** An object store with real objects. `handler-api.ts` documents what a handler can call. */
 import type { ComponentState } from '../../engine/core/state.ts';
 import type { ObjectStore } from '../handler-api.ts';
-import type { Call, Invocation, RunState } from '../invocation.ts';
+import type { ActiveCall, Invocation, RunState } from '../invocation.ts';
 import { destinationsOf } from '../routes.ts';
 import type { HandlerTask, Reply, StoreTask } from '../task.ts';
-import type { Step, Trail } from '../trail.ts';
+import type { TrailStep, Trail } from '../trail.ts';
 import { codeName, expectKey, hashText, measure, type Sized } from '../values.ts';
 import { checkOptions, sealClient, types, type OptionsOf } from './options.ts';
 
@@ -51,7 +51,7 @@ export class Objects {
     return key !== undefined && this.urlOf(method, key) === url ? key : undefined;
   }
 
-  getTask(key: string, step: Step): StoreTask {
+  getTask(key: string, step: TrailStep): StoreTask {
     const run = (): Reply => {
       const object = this.#read(key, step);
       const remainingMs = (): number => (object ? object.expiresAt - this.#run.now() : 0);
@@ -68,11 +68,11 @@ export class Objects {
     return { ...this.#task(false, run), size: undefined, cacheKey: this.urlOf('GET', key) };
   }
 
-  hasTask(key: string, step: Step): StoreTask {
+  hasTask(key: string, step: TrailStep): StoreTask {
     return this.#task(false, () => ({ value: this.#read(key, step) !== undefined }));
   }
 
-  deleteTask(key: string, step: Step): StoreTask {
+  deleteTask(key: string, step: TrailStep): StoreTask {
     return this.#task(true, () => {
       this.#write(key, undefined, step);
       return {};
@@ -82,7 +82,7 @@ export class Objects {
   putTask(
     key: string,
     object: Sized & { expiresAt?: number },
-    step: Step,
+    step: TrailStep,
     onWrite?: (replaced: { value: unknown; writer: readonly Trail[] } | undefined) => void,
   ): StoreTask {
     const { causes } = step;
@@ -104,13 +104,13 @@ export class Objects {
     });
   }
 
-  #read(key: string, step: Step): StoredObject | undefined {
+  #read(key: string, step: TrailStep): StoredObject | undefined {
     const object = this.#get(key);
     this.#run.journal.read(step, () => [{ key, before: object?.value, after: object?.value }]);
     return object;
   }
 
-  #write(key: string, object: StoredObject | undefined, step: Step): void {
+  #write(key: string, object: StoredObject | undefined, step: TrailStep): void {
     const before = this.#get(key)?.value;
     if (object) this.#objects.set(key, object);
     else this.#objects.delete(key);
@@ -213,7 +213,7 @@ export class ObjectClient implements ObjectStore {
     return this.#store.urlOf('PUT', expectKey(key));
   }
 
-  #call(method: string, args: unknown[], work: (call: Call) => Promise<unknown>): Promise<never> {
+  #call(method: string, args: unknown[], work: (call: ActiveCall) => Promise<unknown>): Promise<never> {
     const { component } = this.#store;
     return this.#invocation.call(component, `${codeName(component.id)}.${method}`, args, (call) => {
       const isWrite = method === 'put' || method === 'delete';

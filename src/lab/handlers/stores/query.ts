@@ -2,7 +2,7 @@
 import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
 import { LimitError, listOf, UsageError } from '../values.ts';
-import { compareRows, compareValues, type Row, type SortedRows } from './sorted-rows.ts';
+import { compareRows, compareValues, type StoredRow, type SortedRows } from './sorted-rows.ts';
 import { adviseSpelling } from './spellings.ts';
 import type { StoreTask } from '../task.ts';
 import type { TableShape } from './table-shape.ts';
@@ -63,7 +63,7 @@ function placeInRange({ lt, lte, gt, gte }: Filter, value: unknown): number {
 const hasRange = (filter: Filter | undefined): boolean =>
   (filter?.lt ?? filter?.lte ?? filter?.gt ?? filter?.gte) !== undefined;
 
-export function matches(filters: readonly Filter[], row: Row): boolean {
+export function matches(filters: readonly Filter[], row: StoredRow): boolean {
   for (const filter of filters) {
     const value = row[filter.column];
     if (value === filter.ne || placeInRange(filter, value) !== 0 || filter.in?.has(value) === false)
@@ -72,7 +72,7 @@ export function matches(filters: readonly Filter[], row: Row): boolean {
   return true;
 }
 
-export interface Plan {
+export interface QueryPlan {
   table: TableShape;
   /** Its position in the table's `indexes`, the number of its columns that each seek fixes, and the range on the next. */
   index: number;
@@ -86,7 +86,7 @@ export interface Plan {
   descending: boolean;
   limit: number;
   /** The values of the fixed columns, by shard. */
-  seeks: Map<number, Row[]>;
+  seeks: Map<number, StoredRow[]>;
   /** Whether the partition key selects the shards. */
   isRouted: boolean;
   partitions: StoreTask['partitions'];
@@ -104,7 +104,7 @@ export function planQuery(
   filters: readonly Filter[],
   settings: QuerySettings,
   shards: number,
-): Plan {
+): QueryPlan {
   const { orderBy = [], limit = Infinity } = settings;
   const wanted = typeof orderBy === 'string' ? [orderBy] : orderBy;
   for (const column of wanted) table.typeOf(column);
@@ -127,9 +127,9 @@ export function planQuery(
   const best = candidates.reduce((one, other) => (other.score > one.score ? other : one));
   const { columns } = best;
   const prefix = columns.slice(0, best.fixed);
-  const valuesOf = (some: readonly string[]): Row[] =>
+  const valuesOf = (some: readonly string[]): StoredRow[] =>
     combine(some.map((column) => filterOn(column) as Filter));
-  const seeks = new Map<number, Row[]>();
+  const seeks = new Map<number, StoredRow[]>();
   const probes = valuesOf(prefix);
   if (partitionKey.every((column) => prefix.includes(column))) {
     for (const probe of probes) {
@@ -157,12 +157,12 @@ export function planQuery(
 }
 
 /** Every combination of the values of some columns. */
-function combine(filters: readonly Filter[]): Row[] {
+function combine(filters: readonly Filter[]): StoredRow[] {
   if (filters.reduce((product, filter) => product * (filter.in?.size ?? 0), 1) > maxRows)
     throw new LimitError('A query can look up at most 10,000 keys.');
-  let rows: Row[] = [{}];
+  let rows: StoredRow[] = [{}];
   for (const { column, in: values = [] } of filters) {
-    const longer: Row[] = [];
+    const longer: StoredRow[] = [];
     for (const row of rows) {
       for (const value of values) longer.push({ ...row, [column]: value });
     }
@@ -173,18 +173,18 @@ function combine(filters: readonly Filter[]): Row[] {
 
 /** The rows of one shard that a plan selects, and how many it had to examine. */
 export function runPlan(
-  plan: Plan,
+  plan: QueryPlan,
   shard: number,
   indexes: readonly SortedRows[],
-): { rows: Row[]; examined: number } {
+): { rows: StoredRow[]; examined: number } {
   const { fixed, range, filters, isOrdered, descending, limit } = plan;
   const columns = plan.table.indexes[plan.index]?.columns ?? [];
   const probes = plan.seeks.get(shard) ?? [];
-  const rows: Row[] = [];
+  const rows: StoredRow[] = [];
   let examined = 0;
   for (const probe of probes) {
     const enough = isOrdered ? rows.length + limit : Infinity;
-    const place = (row: Row): number =>
+    const place = (row: StoredRow): number =>
       compareRows(columns, row, probe, fixed) || (range ? placeInRange(range, row[range.column]) : 0);
     indexes[plan.index]?.scan(place, descending, (row) => {
       examined += 1;
@@ -198,7 +198,7 @@ export function runPlan(
   };
 }
 
-export function sortAndLimit({ order, descending, limit }: Plan, rows: Row[]): Row[] {
+export function sortAndLimit({ order, descending, limit }: QueryPlan, rows: StoredRow[]): StoredRow[] {
   const sign = descending ? -1 : 1;
   return rows.sort((a, b) => sign * compareRows(order, a, b)).slice(0, limit);
 }

@@ -1,11 +1,11 @@
 /** Turns the statements of a handler into tasks for the shards. */
-import type { Call, Invocation } from '../invocation.ts';
+import type { ActiveCall, Invocation } from '../invocation.ts';
 import type { Reply, StoreTask } from '../task.ts';
 import { raiseRelevance, relevance, type Access } from '../trail.ts';
 import { areEqual, measure } from '../values.ts';
-import { readCost, writeSize, type Database, type Write, type WriteResult } from './database.ts';
+import { readCost, writeSize, type SimulatedDatabase, type RowWrite, type WriteResult } from './database.ts';
 import type { Copy, Shard } from './shard.ts';
-import type { Row } from './sorted-rows.ts';
+import type { StoredRow } from './sorted-rows.ts';
 import type { TableShape } from './table-shape.ts';
 
 /** A read of one shard. */
@@ -14,24 +14,24 @@ export interface Read {
   shard: number;
   seeks: number;
   /** Set if it asks for one row, so that a story can say that this row was absent. */
-  key?: Row;
-  run(copy: Copy): { rows: Row[]; examined: number };
+  key?: StoredRow;
+  run(copy: Copy): { rows: StoredRow[]; examined: number };
 }
 
 /** Scanning this many rows takes about as long in real time as one event. */
 const rowsPerWork = 30;
 
 /** Outside a transaction, each statement commits by itself. */
-export class Session {
-  readonly db: Database;
+export class DatabaseSession {
+  readonly db: SimulatedDatabase;
   readonly invocation: Invocation;
 
-  constructor(db: Database, invocation: Invocation) {
+  constructor(db: SimulatedDatabase, invocation: Invocation) {
     this.db = db;
     this.invocation = invocation;
   }
 
-  async read(call: Call, read: Read, isStrong: boolean): Promise<Row[]> {
+  async read(call: ActiveCall, read: Read, isStrong: boolean): Promise<StoredRow[]> {
     const shard = this.db.shards[read.shard] as Shard;
     const run: StoreTask['run'] = (instance) => {
       this.advance();
@@ -44,13 +44,13 @@ export class Session {
       return isStale ? { ...reply, note: 'from a replica that is behind' } : reply;
     };
     const { value } = await call.send({ ...this.task(call, read.shard), isStrong, run });
-    return value as Row[];
+    return value as StoredRow[];
   }
 
   /** The writes of each shard are one task. Resolves to the result of the first write. */
-  async write(call: Call, writes: readonly Write[]): Promise<WriteResult | undefined> {
+  async write(call: ActiveCall, writes: readonly RowWrite[]): Promise<WriteResult | undefined> {
     const { db } = this;
-    const run = (some: Write[]): WriteResult[] =>
+    const run = (some: RowWrite[]): WriteResult[] =>
       some.map((write) => {
         const result = db.apply(write);
         db.commit(write, result, this.invocation, call.step);
@@ -74,7 +74,7 @@ export class Session {
     this.db.advanceTo(this.invocation.run.now());
   }
 
-  protected task({ partitions }: Call, shard: number): Omit<StoreTask, 'run'> {
+  protected task({ partitions }: ActiveCall, shard: number): Omit<StoreTask, 'run'> {
     return {
       kind: 'store',
       to: this.db.component,
@@ -87,13 +87,13 @@ export class Session {
   }
 
   /** A write that changes nothing has only read its row. */
-  protected noteUnchanged({ step }: Call, write: Write): void {
+  protected noteUnchanged({ step }: ActiveCall, write: RowWrite): void {
     const { table, key } = write;
     const row = this.db.shardOf(write).primary.get(table, key);
     this.invocation.run.journal.read(step, () => [readOf(table, key, row)]);
   }
 
-  protected reply({ step, site }: Call, read: Read, copy: Copy): Reply {
+  protected reply({ step, site }: ActiveCall, read: Read, copy: Copy): Reply {
     const { rows, examined } = read.run(copy);
     site?.addRead(examined);
     const { table, key } = read;
@@ -113,15 +113,15 @@ export class Session {
   }
 
   protected sendWrites(
-    call: Call,
-    writes: readonly Write[],
-    run: (some: Write[]) => unknown,
+    call: ActiveCall,
+    writes: readonly RowWrite[],
+    run: (some: RowWrite[]) => unknown,
     refuse?: StoreTask['refuse'],
   ): Promise<Reply[]> {
     const { db, invocation } = this;
     const { site } = call;
     call.partitions = () => writes.map(({ table, key }) => table.partitionOf(key));
-    const byShard = new Map<number, Write[]>();
+    const byShard = new Map<number, RowWrite[]>();
     for (const write of writes) {
       const shard = write.table.shardOf(write.key);
       if (!byShard.get(shard)?.push(write)) byShard.set(shard, [write]);
@@ -148,6 +148,6 @@ export class Session {
   }
 }
 
-function readOf(table: TableShape, key: Row, row: Row | undefined): Access {
+function readOf(table: TableShape, key: StoredRow, row: StoredRow | undefined): Access {
   return { table: table.name, key: table.keyOf(key), before: row, after: row };
 }

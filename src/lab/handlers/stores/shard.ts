@@ -1,29 +1,29 @@
 /** The rows of one shard on its primary and its replicas. */
-import { SortedRows, type Row } from './sorted-rows.ts';
+import { SortedRows, type StoredRow } from './sorted-rows.ts';
 import type { TableShape } from './table-shape.ts';
 
 /** The write of one row. */
-export interface Change {
+export interface ShardChange {
   table: TableShape;
-  before: Row | undefined;
-  after: Row | undefined;
+  before: StoredRow | undefined;
+  after: StoredRow | undefined;
 }
 
 /** The end of a row's TTL. `serial` orders those that end together. */
-type Expiry = { at: number; serial: number; table: TableShape; row: Row };
+type Expiry = { at: number; serial: number; table: TableShape; row: StoredRow };
 
 /** Apart from the rows, because handlers get copies of those. */
-const expiries = new WeakMap<Row, Expiry>();
+const expiries = new WeakMap<StoredRow, Expiry>();
 let lastSerial = 0;
 
 /** Gives a row that has not been stored yet the time at which it expires. */
-export function expiring(table: TableShape, row: Row, at: number): Row {
+export function expiring(table: TableShape, row: StoredRow, at: number): StoredRow {
   lastSerial += 1;
   if (at !== Infinity) expiries.set(row, { at, serial: lastSerial, table, row });
   return row;
 }
 
-export const expiryOf = (row: Row | undefined): number => (row && expiries.get(row)?.at) ?? Infinity;
+export const expiryOf = (row: StoredRow | undefined): number => (row && expiries.get(row)?.at) ?? Infinity;
 
 /** One server's rows. */
 export class Copy {
@@ -51,12 +51,12 @@ export class Copy {
     return indexes;
   }
 
-  get(table: TableShape, key: Row): Row | undefined {
+  get(table: TableShape, key: StoredRow): StoredRow | undefined {
     return this.indexesOf(table)[0]?.find(key);
   }
 
   /** Whether another row has one of the unique values of `after`. As in SQL, nulls are distinct. */
-  violatesUnique({ table, before, after }: Change): boolean {
+  violatesUnique({ table, before, after }: ShardChange): boolean {
     return table.indexes.some(({ columns, unique }, index) => {
       if (!after || unique === 0 || columns.slice(0, unique).some((column) => after[column] === null))
         return false;
@@ -64,13 +64,13 @@ export class Copy {
     });
   }
 
-  apply({ table, before, after }: Change): void {
+  apply({ table, before, after }: ShardChange): void {
     for (const index of this.indexesOf(table)) index.replace(before, after);
     this.#expiries.replace(before && expiries.get(before), after && expiries.get(after));
   }
 
   /** Applies a change from the log. Each copy expires rows by itself, so it may differ from the primary in those. */
-  replay({ table, before, after }: Change): void {
+  replay({ table, before, after }: ShardChange): void {
     const key = after ?? before;
     if (key) this.apply({ table, before: this.get(table, key), after });
   }
@@ -89,7 +89,7 @@ export class Shard {
   /** By position in the shard. A replica is made from the primary when the run starts. */
   readonly #copies: Copy[] = [new Copy()];
   /** The changes since then, in the order of their commits. */
-  readonly #log: Change[] = [];
+  readonly #log: ShardChange[] = [];
   #primary = 0;
 
   get primary(): Copy {
@@ -101,18 +101,19 @@ export class Shard {
   }
 
   /** Records a change that has been applied to the primary. */
-  commit(change: Change): void {
+  commit(change: ShardChange): void {
     if (this.#copies.length > 1) this.primary.applied = this.#log.push(change);
   }
 
   /** A replica applies the log in order, up to `end` or else all of it. */
   replay(position: number, end = Infinity): void {
     const copy = this.copy(position);
-    while (copy.applied < Math.min(end, this.#log.length)) copy.replay(this.#log[copy.applied++] as Change);
+    while (copy.applied < Math.min(end, this.#log.length))
+      copy.replay(this.#log[copy.applied++] as ShardChange);
   }
 
   /** Makes one copy the primary, and all others equal to it. Returns the changes that it lacks, which are lost. */
-  follow(position: number, copies: number): Change[] {
+  follow(position: number, copies: number): ShardChange[] {
     const primary = this.copy(position);
     this.#primary = position;
     for (let other = 0; other < copies; other += 1)

@@ -1,13 +1,18 @@
 export type Scalar = string | number | boolean | null;
 
 /** A stored row. It is never changed, so copies of a shard and the history can share it. */
-export type Row = Readonly<Record<string, unknown>>;
+export type StoredRow = Readonly<Record<string, unknown>>;
 
 /** Null comes first. A column holds one type, so other values can be compared directly. */
 export const compareValues = (a: unknown, b: unknown): number =>
   a === b ? 0 : a === null || (b !== null && (a as number) < (b as number)) ? -1 : 1;
 
-export function compareRows(columns: readonly string[], a: Row, b: Row, count = columns.length): number {
+export function compareRows(
+  columns: readonly string[],
+  a: StoredRow,
+  b: StoredRow,
+  count = columns.length,
+): number {
   for (let i = 0; i < count; i += 1) {
     const column = columns[i] as string;
     const order = compareValues(a[column], b[column]);
@@ -35,9 +40,9 @@ export function partitionPoint<Item>(items: readonly Item[], isBefore: (item: It
 export class SortedRows {
   readonly #columns: readonly string[];
   /** None is empty. */
-  readonly #pages: Row[][];
+  readonly #pages: StoredRow[][];
 
-  constructor(columns: readonly string[], pages: Row[][] = []) {
+  constructor(columns: readonly string[], pages: StoredRow[][] = []) {
     this.#columns = columns;
     this.#pages = pages;
   }
@@ -49,23 +54,23 @@ export class SortedRows {
     );
   }
 
-  get first(): Row | undefined {
+  get first(): StoredRow | undefined {
     return this.#pages[0]?.[0];
   }
 
   /** The first row that equals `probe` in the first `count` columns. */
-  find(probe: Row, count = this.#columns.length): Row | undefined {
+  find(probe: StoredRow, count = this.#columns.length): StoredRow | undefined {
     const [page, at] = this.#seek((row) => compareRows(this.#columns, row, probe, count) < 0);
     const row = this.#pages[page]?.[at];
     return row && compareRows(this.#columns, row, probe, count) === 0 ? row : undefined;
   }
 
   /** Replaces `before`, which must be in the index, with `after`. Either may be missing. */
-  replace(before: Row | undefined, after: Row | undefined): void {
+  replace(before: StoredRow | undefined, after: StoredRow | undefined): void {
     const pages = this.#pages;
     if (before) {
       const [index, at] = this.#seekRow(before);
-      const page = pages[index] as Row[];
+      const page = pages[index] as StoredRow[];
       if (after && compareRows(this.#columns, before, after) === 0) return void (page[at] = after);
       if (page.length === 1) pages.splice(index, 1);
       else page.splice(at, 1);
@@ -79,28 +84,28 @@ export class SortedRows {
   }
 
   /** Visits a range of rows until `visit` returns false. `place` is negative before the range and positive after it. */
-  scan(place: (row: Row) => number, descending: boolean, visit: (row: Row) => boolean): void {
+  scan(place: (row: StoredRow) => number, descending: boolean, visit: (row: StoredRow) => boolean): void {
     const step = descending ? -1 : 1;
     let [index, at] = this.#seek((row) => place(row) < Number(descending));
     if (descending) at -= 1;
     for (let page = this.#pages[index]; page; page = this.#pages[(index += step)]) {
       if (at === Infinity) at = descending ? page.length - 1 : 0;
       for (; at >= 0 && at < page.length; at += step) {
-        const row = page[at] as Row;
+        const row = page[at] as StoredRow;
         if (place(row) !== 0 || !visit(row)) return;
       }
       at = Infinity;
     }
   }
 
-  #seekRow(probe: Row): [page: number, at: number] {
+  #seekRow(probe: StoredRow): [page: number, at: number] {
     return this.#seek((row) => compareRows(this.#columns, row, probe) < 0);
   }
 
   /** The position of the first row that is not before, or the end of the last page. */
-  #seek(isBefore: (row: Row) => boolean): [page: number, at: number] {
+  #seek(isBefore: (row: StoredRow) => boolean): [page: number, at: number] {
     const pages = this.#pages;
-    const first = partitionPoint(pages, (page) => isBefore(page[page.length - 1] as Row));
+    const first = partitionPoint(pages, (page) => isBefore(page[page.length - 1] as StoredRow));
     const index = Math.max(0, Math.min(first, pages.length - 1));
     return [index, partitionPoint(pages[index] ?? [], isBefore)];
   }

@@ -2,22 +2,22 @@
 import { isRecord } from '../../../domain/is-record.ts';
 import { print } from '../../../kit/print.ts';
 import type { Table } from '../handler-api.ts';
-import type { Call } from '../invocation.ts';
+import type { ActiveCall } from '../invocation.ts';
 import { codeName, explainMissing, LimitError, listOf, measure, UsageError } from '../values.ts';
 import { CallError } from './call-error.ts';
-import type { Write, WriteResult } from './database.ts';
+import type { RowWrite, WriteResult } from './database.ts';
 import { checkOptions, refuseSurplus, sealClient, stopOnMistake, types, type OptionsOf } from './options.ts';
-import { matches, maxRows, parseWhere, planQuery, runPlan, sortAndLimit, type Plan } from './query.ts';
-import type { Read, Session } from './session.ts';
+import { matches, maxRows, parseWhere, planQuery, runPlan, sortAndLimit, type QueryPlan } from './query.ts';
+import type { Read, DatabaseSession } from './session.ts';
 import { expiring, expiryOf, type Copy } from './shard.ts';
-import type { Row } from './sorted-rows.ts';
+import type { StoredRow } from './sorted-rows.ts';
 import type { TableShape } from './table-shape.ts';
 import { Transaction } from './transaction.ts';
 
 const snapshot = <Value>(value: Value): Value => measure(value, { what: 'An argument', maxKb: 1_000 }).value;
 
 /** A table with any columns, inside or outside a transaction. */
-type AnyTable = Table<Row, string, Row | undefined>;
+type AnyTable = Table<StoredRow, string, StoredRow | undefined>;
 
 const getOptions = { consistency: types.consistency } satisfies OptionsOf<AnyTable['get']>;
 const queryOptions = {
@@ -39,19 +39,19 @@ const adviseConditionalWrite = (name: string): string | undefined =>
 const adviseCondition = (): string => 'A condition is written as `{ if: { column: value } }`.';
 
 class TableClient implements AnyTable {
-  readonly #session: Session;
+  readonly #session: DatabaseSession;
   readonly #table: TableShape;
 
   static {
     sealClient(this, 'A table', (client) => client.#session.invocation);
   }
 
-  constructor(session: Session, table: TableShape) {
+  constructor(session: DatabaseSession, table: TableShape) {
     this.#session = session;
     this.#table = table;
   }
 
-  get(given: unknown, options: unknown): Promise<Row | undefined> {
+  get(given: unknown, options: unknown): Promise<StoredRow | undefined> {
     const table = this.#table;
     const key = table.check(given, table.key).value;
     const settings = checkOptions('get', options, getOptions);
@@ -74,14 +74,14 @@ class TableClient implements AnyTable {
     });
   }
 
-  query(given: unknown, options: unknown): Promise<Row[]> {
+  query(given: unknown, options: unknown): Promise<StoredRow[]> {
     const table = this.#table;
     const where = snapshot(given);
     const settings = snapshot(checkOptions('query', options, queryOptions));
     const filters = parseWhere(table, given);
     const plan = planQuery(table, filters, settings ?? {}, this.#session.db.shards.length);
     plan.limit = Math.min(plan.limit, maxRows + 1);
-    const work = async (call: Call): Promise<Row[]> => {
+    const work = async (call: ActiveCall): Promise<StoredRow[]> => {
       call.step.query = { table: table.name, filters, limit: plan.limit };
       this.#logCall(call, false, []);
       call.partitions = plan.partitions;
@@ -97,7 +97,7 @@ class TableClient implements AnyTable {
       if (call.site && plan.isRouted) for (const { length } of plan.seeks.values()) call.site.keys += length;
       if (call.site) call.site.shardsAsked += reads.length;
       const found = await Promise.all(reads);
-      const rows = found.length === 1 ? (found[0] as Row[]) : sortAndLimit(plan, found.flat());
+      const rows = found.length === 1 ? (found[0] as StoredRow[]) : sortAndLimit(plan, found.flat());
       if (rows.length > maxRows)
         throw new LimitError('A query returns at most 10,000 rows: narrow it, or give it a `limit`.');
       this.#session.invocation.run.meter.work += rows.length / 20;
@@ -121,7 +121,7 @@ class TableClient implements AnyTable {
     const expiresAt = this.#endOf(settings?.ttlMs);
     const all = Array.isArray(given) ? given : [given];
     if (all.length > maxRows) throw new LimitError('`put` takes at most 10,000 rows.');
-    const writes = all.map((each): Write => {
+    const writes = all.map((each): RowWrite => {
       const { value, kb } = table.check(each);
       const row = expiring(table, table.complete(value), expiresAt);
       return { table, key: row, kb, change: () => row, isBlind: true };
@@ -141,20 +141,20 @@ class TableClient implements AnyTable {
     const settings = checkOptions('update', options, updateOptions, adviseCondition);
     const holds = this.#condition(settings);
     const expiresAt = settings?.ttlMs === undefined ? undefined : this.#endOf(settings.ttlMs);
-    const change = (before: Row | undefined): Row | false =>
+    const change = (before: StoredRow | undefined): StoredRow | false =>
       holds(before) && expiring(table, { ...before, ...value }, expiresAt ?? expiryOf(before));
     const isBlind = settings?.if === undefined;
     return this.#write('update', [key, value, snapshot(settings)], { key, kb, change, isBlind });
   }
 
-  increment(given: unknown, added: unknown, options: unknown): Promise<Row | undefined> {
+  increment(given: unknown, added: unknown, options: unknown): Promise<StoredRow | undefined> {
     const settings = checkOptions('increment', options, incrementOptions, adviseConditionalWrite);
     const expiresAt = this.#endOf(settings?.ttlMs);
     const table = this.#table;
     const { value: key, kb } = table.check(given, table.key);
     const amounts = table.checkAmounts(added);
-    let latest: Row | undefined;
-    const change = (before: Row | undefined): Row => {
+    let latest: StoredRow | undefined;
+    const change = (before: StoredRow | undefined): StoredRow => {
       const row = { ...(before ?? table.complete(key, 0)) };
       for (const column in amounts) row[column] = Number(row[column]) + (amounts[column] as number);
       latest = row;
@@ -182,7 +182,7 @@ class TableClient implements AnyTable {
     return this.#session.invocation.expiryIn(this.#table.name, ttlMs);
   }
 
-  #condition(settings: { if?: unknown } | undefined): (row: Row | undefined) => boolean {
+  #condition(settings: { if?: unknown } | undefined): (row: StoredRow | undefined) => boolean {
     // An `if` that is undefined is an error, because it would silently make the write unconditional.
     const where = settings && 'if' in settings ? settings.if : {};
     if (!isRecord(where)) throw new UsageError(`\`if\` is ${print(where)}. ${adviseCondition()}`);
@@ -191,14 +191,14 @@ class TableClient implements AnyTable {
   }
 
   /** A write that resolves to whether it has changed its row. */
-  #write(method: string, args: unknown[], write: Omit<Write, 'table'>): Promise<boolean> {
+  #write(method: string, args: unknown[], write: Omit<RowWrite, 'table'>): Promise<boolean> {
     return this.#call(method, args, async (call) => {
       const result = await this.#send(call, [{ ...write, table: this.#table }], true);
       return typeof (method === 'insert' ? result : this.#unlessTaken(result)) === 'object';
     });
   }
 
-  #send(call: Call, writes: readonly Write[], hasResult: boolean): Promise<WriteResult | undefined> {
+  #send(call: ActiveCall, writes: readonly RowWrite[], hasResult: boolean): Promise<WriteResult | undefined> {
     const session = this.#session;
     this.#logCall(call, true, writes);
     if (session instanceof Transaction) return session.write(call, writes, hasResult);
@@ -209,7 +209,7 @@ class TableClient implements AnyTable {
     return session.write(call, writes);
   }
 
-  #logCall({ step }: Call, isWrite: boolean, rows: readonly Pick<Write, 'key'>[]): void {
+  #logCall({ step }: ActiveCall, isWrite: boolean, rows: readonly Pick<RowWrite, 'key'>[]): void {
     const session = this.#session;
     const log = session.invocation.run.journal.items;
     if (!log) return;
@@ -226,17 +226,17 @@ class TableClient implements AnyTable {
     throw new CallError(`The write would repeat a value of a unique index of \`${this.#table.name}\``);
   }
 
-  #call(method: string, args: unknown[], work: (call: Call) => Promise<unknown>): Promise<never> {
+  #call(method: string, args: unknown[], work: (call: ActiveCall) => Promise<unknown>): Promise<never> {
     const { db, invocation } = this.#session;
     const prefix = this.#session instanceof Transaction ? 'tx' : codeName(db.component.id);
-    const explained = (call: Call): Promise<unknown> => {
+    const explained = (call: ActiveCall): Promise<unknown> => {
       if (call.site?.calls === 1) call.site.whySkew = this.#table.partitioning;
       return work(call);
     };
     return invocation.call(db.component, `${prefix}.${this.#table.name}.${method}`, args, explained);
   }
 
-  #explain({ site }: Call, plan: Plan, columns: readonly string[]): void {
+  #explain({ site }: ActiveCall, plan: QueryPlan, columns: readonly string[]): void {
     if (!site) return;
     const { isRouted, isOrdered, seeks, filters, table, index, fixed, range } = plan;
     const sought = table.indexes[index]?.columns.slice(0, fixed) ?? [];
@@ -260,7 +260,7 @@ function describeMissing(name: string): string {
 const missingTable = explainMissing(describeMissing);
 
 /** The tables of a database by name. Outside a transaction, it also has `transaction`. */
-export function createDatabaseClient(session: Session): object {
+export function createDatabaseClient(session: DatabaseSession): object {
   const client: Record<string, unknown> = {};
   for (const table of session.db.tables) client[table.name] = new TableClient(session, table);
   if (!(session instanceof Transaction))
@@ -269,7 +269,7 @@ export function createDatabaseClient(session: Session): object {
   return Object.setPrototypeOf(client, missingTable) as object;
 }
 
-function transact(session: Session, args: readonly unknown[]): Promise<unknown> {
+function transact(session: DatabaseSession, args: readonly unknown[]): Promise<unknown> {
   const [work] = args;
   if (typeof work !== 'function')
     throw new UsageError(

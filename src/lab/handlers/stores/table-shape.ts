@@ -4,7 +4,7 @@ import type { Partition } from '../../engine/demand/work-log.ts';
 import type { TableDefinition } from '../../model/tables.ts';
 import { hashText, listOf, measure, UsageError, type Sized } from '../values.ts';
 import { expectType, types } from './options.ts';
-import type { Row } from './sorted-rows.ts';
+import type { StoredRow } from './sorted-rows.ts';
 
 export interface IndexShape {
   /** A secondary index ends with the rest of the primary key. */
@@ -47,11 +47,11 @@ export class TableShape {
     return `, because \`${this.name}\` is partitioned by ${listOf(this.definition.partitionKey)}`;
   }
 
-  shardOf(row: Row): number {
+  shardOf(row: StoredRow): number {
     return this.#shards === 1 ? 0 : hashText(join(this.definition.partitionKey, row)) % this.#shards;
   }
 
-  partitionOf(row: Row): Partition {
+  partitionOf(row: StoredRow): Partition {
     const { partitionKey } = this.definition;
     const describe = (): string => {
       const key = Object.fromEntries(partitionKey.map((column) => [column, row[column]]));
@@ -61,16 +61,16 @@ export class TableShape {
   }
 
   /** Identifies a row within its database. */
-  idOf(row: Row): string {
+  idOf(row: StoredRow): string {
     return this.name + join(this.key, row);
   }
 
-  keyOf(row: Row): Row {
+  keyOf(row: StoredRow): StoredRow {
     return Object.fromEntries(this.key.map((column) => [column, row[column]]));
   }
 
   /** A copy of some columns. Throws a `UsageError` for an unknown column, a wrong type or a missing required one. */
-  check(given: unknown, required: readonly string[] = []): Sized<Row> {
+  check(given: unknown, required: readonly string[] = []): Sized<StoredRow> {
     const sized = measure(this.expectObject(given), { what: `A row of \`${this.name}\``, maxKb: maxRowKb });
     for (const column in sized.value) this.checkValue(column, sized.value[column]);
     for (const column of required) if (sized.value[column] === undefined) this.checkValue(column, undefined);
@@ -78,7 +78,7 @@ export class TableShape {
   }
 
   /** A copy of what `increment` adds to each column. */
-  checkAmounts(given: unknown): Row {
+  checkAmounts(given: unknown): StoredRow {
     const amounts = this.check(given).value;
     for (const [column, amount] of Object.entries(amounts)) {
       if (!this.typeOf(column).startsWith('number') || this.key.includes(column))
@@ -91,7 +91,7 @@ export class TableShape {
   }
 
   /** A whole row, with null in the nullable columns that it leaves out, and `blank` in missing number columns. */
-  complete(given: Row, blank?: number): Row {
+  complete(given: StoredRow, blank?: number): StoredRow {
     const row: Record<string, unknown> = {};
     for (const column of this.#columns) {
       const value = given[column] ?? (this.definition.columns[column] === 'number' ? blank : undefined);
@@ -118,7 +118,7 @@ export class TableShape {
     );
   }
 
-  expectObject(given: unknown): Row {
+  expectObject(given: unknown): StoredRow {
     if (isRecord(given)) return given;
     throw new UsageError(
       `\`${this.name}\` needs an object such as { ${this.key.join(', ')} }, but got ${print(given)}.`,
@@ -126,7 +126,7 @@ export class TableShape {
   }
 }
 
-function join(columns: readonly string[], row: Row): string {
+function join(columns: readonly string[], row: StoredRow): string {
   let text = '';
   for (const column of columns) text += `\0${String(row[column])}`;
   return text;

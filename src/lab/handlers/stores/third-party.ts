@@ -2,7 +2,7 @@
 import type { ComponentState } from '../../engine/core/state.ts';
 import type { Invocation } from '../invocation.ts';
 import type { Reply } from '../task.ts';
-import type { Step } from '../trail.ts';
+import type { TrailStep } from '../trail.ts';
 import { codeName, measure } from '../values.ts';
 import type { ThirdPartyMethod } from '../workload.ts';
 import { objectLimit } from './object-store.ts';
@@ -20,7 +20,7 @@ export function thirdPartyClient(
       const { value: input, kb } = measure(given, { ...objectLimit, what: 'The argument' });
       const requests = invocation.causes.filter(({ isJob }) => !isJob);
       const size = method.size?.(input) ?? 1;
-      const serve = (step: Step): Reply => {
+      const serve = (step: TrailStep): Reply => {
         const served = { step, at: invocation.run.now(), isIgnored: false };
         invocation.run.journal.thirdPartyCalls.push(served);
         const output = method.run(input, requests as never, () => {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Stored } from '../handler-api.ts';
 import { run } from '../handlers-fixture.ts';
-import { Database } from './database.ts';
+import { SimulatedDatabase } from './database.ts';
 import { clockOf, play } from './stores-fixture.ts';
 
 const tables = {
@@ -55,7 +55,7 @@ test('transactions are serializable, and no attempt sees a state that never exis
   const totals = { committed: 0, cutShort: 0 };
   const programs = fc.array(program, { minLength: 20, maxLength: 30 });
   const property = fc.asyncProperty(fc.integer({ min: 1, max: 3 }), programs, async (shards, all) => {
-    const commit = vi.spyOn(Database.prototype, 'commit').mockClear();
+    const commit = vi.spyOn(SimulatedDatabase.prototype, 'commit').mockClear();
     const attempts = all.map((): unknown[][] => []);
     const succeeded: number[] = [];
     const valueOf = (index: number): number => 1_000 + index ** 2;

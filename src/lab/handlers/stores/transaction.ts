@@ -1,18 +1,18 @@
-import type { Call } from '../invocation.ts';
+import type { ActiveCall } from '../invocation.ts';
 import type { Reply } from '../task.ts';
 import { relevance } from '../trail.ts';
 import { areEqual, LimitError, UsageError } from '../values.ts';
 import { CallError } from './call-error.ts';
-import type { Write, WriteResult } from './database.ts';
-import { Session, type Read } from './session.ts';
+import type { RowWrite, WriteResult } from './database.ts';
+import { DatabaseSession, type Read } from './session.ts';
 import type { Copy, Shard } from './shard.ts';
-import type { Row } from './sorted-rows.ts';
+import type { StoredRow } from './sorted-rows.ts';
 
 /** A statement of a transaction, and what the handler saw of it. A write without `saw` has no result. */
 type Statement = Pick<Read, 'table' | 'shard'> &
-  ({ read: Read; saw: unknown } | { write: Write; saw?: string });
+  ({ read: Read; saw: unknown } | { write: RowWrite; saw?: string });
 
-type Outcome = 'committed' | 'conflict' | 'taken';
+type CommitOutcome = 'committed' | 'conflict' | 'taken';
 
 /** How a run of `work` has ended. It has neither a result nor an error if it was abandoned. */
 type Ending = { result?: unknown } | { error: unknown };
@@ -27,7 +27,7 @@ const summarise = (result: WriteResult): string => (typeof result === 'string' ?
  * commit runs all statements again at one instant, and succeeds if each gives what the handler saw. The same check
  * precedes each result, so that the handler sees only states that have existed (opacity).
  */
-export class Transaction extends Session {
+export class Transaction extends DatabaseSession {
   /** Undefined until that is decided. */
   outcome: 'committed' | 'rolled-back' | undefined;
   readonly #statements: Statement[] = [];
@@ -39,7 +39,7 @@ export class Transaction extends Session {
 
   /** Runs `work` until its transaction commits. */
   static async run(
-    { db, invocation }: Session,
+    { db, invocation }: DatabaseSession,
     name: string,
     work: (transaction: Transaction) => unknown,
   ): Promise<unknown> {
@@ -57,7 +57,7 @@ export class Transaction extends Session {
     throw new CallError(`\`${name}\` conflicted with other requests ${maxAttempts} times`);
   }
 
-  override read(call: Call, read: Read): Promise<Row[]> {
+  override read(call: ActiveCall, read: Read): Promise<StoredRow[]> {
     const { table, shard } = read;
     const evaluate = (): Reply => this.reply(call, read, this.#primary(shard));
     return this.#observe(call, shard, evaluate, (saw) => ({ table, shard, read, saw }));
@@ -65,8 +65,8 @@ export class Transaction extends Session {
 
   /** A write whose result the handler does not get needs no call until the commit. */
   override async write(
-    call: Call,
-    writes: readonly Write[],
+    call: ActiveCall,
+    writes: readonly RowWrite[],
     hasResult = false,
   ): Promise<WriteResult | undefined> {
     for (const each of writes) each.statement = call.step;
@@ -117,7 +117,7 @@ export class Transaction extends Session {
 
   /** Runs a statement whose result the handler gets, unless that contradicts what the handler has seen. */
   async #observe<Value>(
-    call: Call,
+    call: ActiveCall,
     shard: number,
     evaluate: () => Reply,
     describe: (value: Value) => Statement,
@@ -149,7 +149,7 @@ export class Transaction extends Session {
   }
 
   /** Adds a statement that ran on a version of the database. Returns false if the attempt is abandoned. */
-  #accept(call: Call, statement: Statement, version: number): boolean {
+  #accept(call: ActiveCall, statement: Statement, version: number): boolean {
     if (this.#state === 'abandoned') return false;
     this.#add(call, statement);
     const earlier = this.#consistentAt ?? version;
@@ -171,7 +171,7 @@ export class Transaction extends Session {
     return true;
   }
 
-  #add({ step }: Call, statement: Statement): void {
+  #add({ step }: ActiveCall, statement: Statement): void {
     if (this.#state === 'ended') {
       const place = step.line === undefined ? '' : ` in line ${step.line}`;
       throw new UsageError(
@@ -189,7 +189,7 @@ export class Transaction extends Session {
   }
 
   #withOwnWrites<Result>(run: () => Result): Result {
-    const applied: [Write, WriteResult][] = [];
+    const applied: [RowWrite, WriteResult][] = [];
     this.advance();
     try {
       for (const each of this.#statements)
@@ -202,7 +202,7 @@ export class Transaction extends Session {
   }
 
   /** Resolves to false after a conflict. */
-  async #commit(call: Call): Promise<boolean> {
+  async #commit(call: ActiveCall): Promise<boolean> {
     const outcome = this.#state === 'abandoned' ? 'conflict' : await this.#sendCommit(call);
     this.outcome = outcome === 'committed' ? outcome : 'rolled-back';
     if (outcome === 'taken') throw new CallError('The transaction would repeat a value of a unique index');
@@ -215,18 +215,18 @@ export class Transaction extends Session {
   }
 
   /** The first shard to commit decides for all. */
-  async #sendCommit(call: Call): Promise<Outcome> {
+  async #sendCommit(call: ActiveCall): Promise<CommitOutcome> {
     const writes = this.#statements.flatMap((each) =>
       'write' in each && (each.saw ?? 'changed') === 'changed' ? [each.write] : [],
     );
-    let outcome: Outcome | undefined;
-    const rowOf = (write: Write): Row | undefined =>
+    let outcome: CommitOutcome | undefined;
+    const rowOf = (write: RowWrite): StoredRow | undefined =>
       this.db.shardOf(write).primary.get(write.table, write.key);
     const rowsAtStart = writes.map(rowOf);
     // A database with locks would have made the other writer wait, so a late commit never undoes a later write.
     const isOvertaken = (): boolean =>
       call.step.isFault === true && writes.some((write, at) => rowOf(write) !== rowsAtStart[at]);
-    const decide = (): Outcome =>
+    const decide = (): CommitOutcome =>
       (outcome ??= isOvertaken() ? 'conflict' : this.#replay(this.#statements, call));
     const refuse = (): Reply | undefined => {
       if (outcome === undefined && !this.#isCurrent()) outcome = 'conflict';
@@ -243,9 +243,9 @@ export class Transaction extends Session {
   }
 
   /** Runs statements again. Without a `call`, it only tells what a commit would do. */
-  #replay(statements: readonly Statement[], call?: Call): Outcome {
+  #replay(statements: readonly Statement[], call?: ActiveCall): CommitOutcome {
     const { db } = this;
-    const applied: [Write, WriteResult][] = [];
+    const applied: [RowWrite, WriteResult][] = [];
     let isTaken = false;
     const givesTheSame = (statement: Statement): boolean => {
       if ('read' in statement)
@@ -271,6 +271,6 @@ export class Transaction extends Session {
   }
 }
 
-function statementOf(write: Write): Statement & { write: Write } {
+function statementOf(write: RowWrite): Statement & { write: RowWrite } {
   return { table: write.table, shard: write.table.shardOf(write.key), write };
 }

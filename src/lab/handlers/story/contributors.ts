@@ -1,5 +1,5 @@
 /** Finds who had a part in a failure, by following the data from the requests that show it. */
-import { relevance, type Access, type Step, type Trail } from '../trail.ts';
+import { relevance, type Access, type TrailStep, type Trail } from '../trail.ts';
 import { isIdleWrite, itemOf, readsOf, writesOf, type Journal } from './journal.ts';
 import type { WriteIndex } from './write-index.ts';
 
@@ -13,7 +13,7 @@ const maxFollowedRows = 4;
 export interface Contributors {
   trails: Trail[];
   /** Steps of other requests, and events, that wrote what these requests used or replaced what they wrote. */
-  links: Step[];
+  links: TrailStep[];
 }
 
 /** Of many requests: two that raced, or else those to which something happened. */
@@ -30,7 +30,7 @@ export function findContributors(
   journal: Journal,
   index: WriteIndex,
   evidence: readonly Trail[],
-  faults: readonly Step[],
+  faults: readonly TrailStep[],
   until: number,
 ): Contributors {
   const faulted = faults.flatMap(({ causes }) => causes.slice(0, 1));
@@ -38,7 +38,7 @@ export function findContributors(
   // The story has passed without its fault, so the initial data is sound.
   const suspects = evidence.filter(({ sentAt }) => !hasFault || sentAt >= journal.liveFrom);
   const trails = new Set([...mostRelevant(suspects).toReversed(), ...faulted]);
-  const links = new Set<Step>();
+  const links = new Set<TrailStep>();
   // The initial data explains nothing, unless the evidence is part of it.
   const from = suspects.reduce((earliest, { sentAt }) => Math.min(earliest, sentAt), journal.liveFrom);
   const history: History = (item) => index.of(item).flatMap(({ step }) => (step.at >= from ? step : []));
@@ -62,7 +62,7 @@ export function findContributors(
 }
 
 /** The steps that wrote an item. */
-type History = (item: string) => Step[];
+type History = (item: string) => TrailStep[];
 
 interface Reach {
   isDirect: boolean;
@@ -72,8 +72,8 @@ interface Reach {
   hasFault: boolean;
 }
 
-function linksOf(trail: Trail, history: History, { isDirect, isWitness, hasFault }: Reach): Step[] {
-  const writersOf = (step: Step, accesses: readonly Access[]): Step[][] =>
+function linksOf(trail: Trail, history: History, { isDirect, isWitness, hasFault }: Reach): TrailStep[] {
+  const writersOf = (step: TrailStep, accesses: readonly Access[]): TrailStep[][] =>
     accesses.length > maxFollowedRows ? [] : accesses.map((each) => history(itemOf(step, each)));
   return trail.steps.toReversed().flatMap((step) => {
     const reads = readsOf(step).filter(({ isQueried }) => !(hasFault && isQueried));
@@ -90,7 +90,7 @@ function linksOf(trail: Trail, history: History, { isDirect, isWitness, hasFault
 }
 
 /** The last writer of what a step has read. If a restart has lost that before, also the restart and the next writer. */
-function sourcesOf(reader: Step, read: Access, history: History, isDirect: boolean): Step[] {
+function sourcesOf(reader: TrailStep, read: Access, history: History, isDirect: boolean): TrailStep[] {
   const item = itemOf(reader, read);
   const earlier = history(item).filter(({ order }) => order < reader.order);
   const last = earlier.at(-1);
@@ -104,10 +104,10 @@ function sourcesOf(reader: Step, read: Access, history: History, isDirect: boole
 }
 
 /** The first write to something that a conflicting transaction had read. */
-function conflictsOf(commit: Step, trail: Trail, history: History): Step[] {
+function conflictsOf(commit: TrailStep, trail: Trail, history: History): TrailStep[] {
   if (!commit.hasConflicted) return [];
   for (const step of trail.steps.filter(({ order }) => order < commit.order).toReversed()) {
-    const isBetween = ({ order }: Step): boolean => order > step.order && order < commit.order;
+    const isBetween = ({ order }: TrailStep): boolean => order > step.order && order < commit.order;
     for (const access of readsOf(step)) {
       const rival = history(itemOf(step, access)).find(isBetween);
       if (rival) return [rival];
@@ -117,14 +117,14 @@ function conflictsOf(commit: Step, trail: Trail, history: History): Step[] {
 }
 
 /** Adds steps, with their requests. The most distant contributors make room for them. */
-export function withSteps({ trails, links }: Contributors, steps: readonly Step[]): Contributors {
+export function withSteps({ trails, links }: Contributors, steps: readonly TrailStep[]): Contributors {
   const needed = new Set<Trail>();
   for (const { causes } of steps) {
     const trail = trails.find((each) => causes.includes(each)) ?? causes[0];
     if (trail) needed.add(trail);
   }
   const kept = [...new Set([...needed, ...trails])].slice(0, Math.max(maxRequests, needed.size));
-  const isKept = ({ causes }: Step): boolean =>
+  const isKept = ({ causes }: TrailStep): boolean =>
     causes.length === 0 || causes.some((each) => kept.includes(each));
   return { trails: kept, links: [...links.filter(isKept), ...steps] };
 }

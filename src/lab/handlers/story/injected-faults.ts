@@ -1,7 +1,7 @@
 /** Tells the faults of a failed history, and what the handler that met the last one did next. It only reads the record. */
 import type { StoryCause } from '../../model/handler-findings.ts';
 import type { InjectedFault } from '../invocation.ts';
-import type { Attempt, Step } from '../trail.ts';
+import type { HandlerAttempt, TrailStep } from '../trail.ts';
 import { areEqual } from '../values.ts';
 import type { FaultKind } from '../workload.ts';
 import { isIdleWrite } from './journal.ts';
@@ -34,7 +34,7 @@ const ofComponent: ReadonlySet<FaultKind> = new Set(['cache-loss', 'replica-lag'
 /** `shown` are the steps of the trace, which ends at `until`. */
 export function tellFaults(
   faults: readonly InjectedFault[],
-  shown: readonly Step[],
+  shown: readonly TrailStep[],
   until: number,
   say: Phrases,
 ): StoryCause | undefined {
@@ -56,12 +56,12 @@ function tellFault({ kind, step }: InjectedFault, say: Phrases): string {
 }
 
 /** What others have changed during a delay, of the items that the delayed handler had read or was about to use. */
-function tellOvertaking({ step, at }: InjectedFault, shown: readonly Step[], say: Phrases): string[] {
+function tellOvertaking({ step, at }: InjectedFault, shown: readonly TrailStep[], say: Phrases): string[] {
   if (!shown.includes(step)) return [];
   const earlier = step.attempt?.calls.filter(({ order }) => order < step.order) ?? [];
   const reads = earlier.flatMap(itemsRead);
   const used = new Set([...reads, ...itemsRead(step), ...itemsWritten(step)].map(({ item }) => item));
-  const isMeanwhile = (other: Step): boolean =>
+  const isMeanwhile = (other: TrailStep): boolean =>
     other.attempt !== undefined &&
     other.attempt !== step.attempt &&
     other.at >= at &&
@@ -80,22 +80,22 @@ function tellOvertaking({ step, at }: InjectedFault, shown: readonly Step[], say
 function tellReaction({ kind, step }: InjectedFault, until: number, say: Phrases): string[] {
   const { attempt, causes } = step;
   if (!attempt || ofComponent.has(kind)) return [];
-  const hasSucceeded = (each: Attempt): boolean =>
+  const hasSucceeded = (each: HandlerAttempt): boolean =>
     each.hasSucceeded && (each.ending?.at ?? Infinity) <= until;
   if (hasSucceeded(attempt)) return step.isFault ? ['the handler ends without an error'] : [];
-  const isRetry = ({ number, handler, input }: Attempt): boolean =>
+  const isRetry = ({ number, handler, input }: HandlerAttempt): boolean =>
     number > attempt.number && handler === attempt.handler && areEqual(input, attempt.input);
   const retry = causes[0]?.attempts.filter(isRetry).find(hasSucceeded);
   if (!retry) return [];
   const effects = retry.calls.filter(mayHaveEffect);
-  const listCalls = (calls: readonly Step[]): string => say.list(calls, (call) => say.call(call));
+  const listCalls = (calls: readonly TrailStep[]): string => say.list(calls, (call) => say.call(call));
   const refused = retry.calls.filter(({ result }) => result?.value === false);
   const refusal = refused.length > 0 ? ` gets \`false\` from ${listCalls(refused)},` : '';
   const outcome = effects.length > 0 ? `calls ${listCalls(effects)}` : 'changes no stored value';
   return [`the handler runs again,${refusal} and ${outcome}`];
 }
 
-function mayHaveEffect(step: Step): boolean {
+function mayHaveEffect(step: TrailStep): boolean {
   if (step.callee === 'queue' || step.callee === 'external') return true;
   return step.writes !== undefined && !isIdleWrite(step);
 }

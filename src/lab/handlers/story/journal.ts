@@ -1,6 +1,6 @@
 /** What has happened to the stores and the machines of a run. A story finds in it who else had a part in a failure. */
 import type { ItemLog } from '../items/item-log.ts';
-import { createStep, moveStep, type Access, type Step, type StepDetails, type Trail } from '../trail.ts';
+import { createStep, moveStep, type Access, type TrailStep, type StepDetails, type Trail } from '../trail.ts';
 import { areEqual } from '../values.ts';
 
 const maxLogsPerTrail = 20;
@@ -8,17 +8,17 @@ const maxLogsPerRun = 100_000;
 
 export class Journal {
   /** The steps that have written something, in the order of their first write. */
-  readonly writers: Step[] = [];
+  readonly writers: TrailStep[] = [];
   /** Crashes and restarts of components. */
-  readonly events: Step[] = [];
+  readonly events: TrailStep[] = [];
   /** Every request, and every run of a scheduled job. */
   readonly trails: Trail[] = [];
   /** The runs of scheduled jobs that ended with an exception or a crash. */
   readonly failedJobs: Trail[] = [];
   /** Each time that a third party has served a call, and whether it took that for a repeat. */
-  readonly thirdPartyCalls: { step: Step; at: number; isIgnored: boolean }[] = [];
+  readonly thirdPartyCalls: { step: TrailStep; at: number; isIgnored: boolean }[] = [];
   /** They are in no trail, and are shown only to explain a cached response. */
-  readonly cacheForCalls: Step[] = [];
+  readonly cacheForCalls: TrailStep[] = [];
   /** When the initial data had been loaded. */
   liveFrom = 0;
   /** Set in a repeat of the run that records the histories of its items. */
@@ -33,13 +33,13 @@ export class Journal {
   }
 
   /** A story shows a call at the moment when the store served it, because that decides what it saw. */
-  read(step: Step, list: () => Access[]): void {
+  read(step: TrailStep, list: () => Access[]): void {
     moveStep(step, this.#now());
     (step.reads ??= []).push(list);
     this.items?.add({ kind: 'read', component: step.component, step, list });
   }
 
-  write(step: Step, access: () => Access): void {
+  write(step: TrailStep, access: () => Access): void {
     moveStep(step, this.#now());
     if (!step.writes) this.writers.push(step);
     (step.writes ??= []).push(access);
@@ -59,7 +59,7 @@ export class Journal {
     }
   }
 
-  addEvent(component: string, note: string, isFault: boolean): Step {
+  addEvent(component: string, note: string, isFault: boolean): TrailStep {
     const step = createStep(this.#now(), [], { component, note, isFault });
     this.events.push(step);
     return step;
@@ -68,21 +68,21 @@ export class Journal {
 
 /** Identifies a row, a cache entry or an object within a run. */
 export function itemOf(
-  { component }: Pick<Step, 'component'>,
+  { component }: Pick<TrailStep, 'component'>,
   { table, key }: Pick<Access, 'table' | 'key'>,
 ): string {
   return JSON.stringify([component, table, key]);
 }
 
-export function readsOf(step: Step): Access[] {
+export function readsOf(step: TrailStep): Access[] {
   return (step.reads ?? []).flatMap((list) => list());
 }
 
-export function writesOf(step: Step): Access[] {
+export function writesOf(step: TrailStep): Access[] {
   return (step.writes ?? []).map((describe) => describe());
 }
 
 /** Whether a step has only written what was there already. */
-export function isIdleWrite(step: Step): boolean {
+export function isIdleWrite(step: TrailStep): boolean {
   return step.writes !== undefined && writesOf(step).every(({ before, after }) => areEqual(before, after));
 }

@@ -1,6 +1,6 @@
 /** The parts of a sentence about steps, with the labels and the clock of one story. */
 import type { StoryValue } from '../../model/handler-findings.ts';
-import type { Step } from '../trail.ts';
+import type { TrailStep } from '../trail.ts';
 import type { ValuePrinter } from './readable.ts';
 import type { ItemAccess } from './write-index.ts';
 
@@ -13,15 +13,15 @@ export class Phrases {
   /** The lines that the phrases so far have named. */
   readonly lines: number[] = [];
   readonly #printer: ValuePrinter;
-  readonly #labelOf: (step: Step) => string;
+  readonly #labelOf: (step: TrailStep) => string;
 
-  constructor(printer: ValuePrinter, labelOf: (step: Step) => string) {
+  constructor(printer: ValuePrinter, labelOf: (step: TrailStep) => string) {
     this.#printer = printer;
     this.#labelOf = labelOf;
   }
 
   /** Such as "`hold` (A)" or "the `queue` job (B)". */
-  actor(step: Step): string {
+  actor(step: TrailStep): string {
     const name = step.handler ?? step.causes[0]?.name;
     if (name === undefined) return code(step.component ?? '');
     const role = step.attempt?.role ?? 'service';
@@ -30,13 +30,13 @@ export class Phrases {
   }
 
   /** Such as " in line 7", or nothing. */
-  inLine({ line }: Step): string {
+  inLine({ line }: TrailStep): string {
     if (line === undefined) return '';
     if (!this.lines.includes(line)) this.lines.push(line);
     return ` in line ${line}`;
   }
 
-  call(step: Step): string {
+  call(step: TrailStep): string {
     return step.call ? code(step.call) + this.inLine(step) : 'a signed URL';
   }
 

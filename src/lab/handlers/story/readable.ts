@@ -1,7 +1,7 @@
 /** The values in a story as short texts. */
 import { print } from '../../../kit/print.ts';
 import type { StoryRow, StoryValue } from '../../model/handler-findings.ts';
-import type { Access, Step } from '../trail.ts';
+import type { Access, TrailStep } from '../trail.ts';
 import { areEqual } from '../values.ts';
 
 const dayMs = 86_400_000;
@@ -64,7 +64,7 @@ export class ValuePrinter {
   }
 
   /** Such as `db.seats.get({ seat: 4 })`. */
-  call({ call, args = [] }: Step): string | undefined {
+  call({ call, args = [] }: TrailStep): string | undefined {
     const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
     return call && `${call}(${given.map((arg) => this.print(arg)).join(', ')})`;
   }

@@ -1,6 +1,6 @@
 /** Steps that belong in a trace, although no read of its evidence leads to them. Showing a step does not blame it. */
 import { isRecord } from '../../../domain/is-record.ts';
-import type { Step, Trail } from '../trail.ts';
+import type { TrailStep, Trail } from '../trail.ts';
 import { areEqual } from '../values.ts';
 import { writesOf, type Journal } from './journal.ts';
 import { itemsRead, itemsWritten, type WriteIndex } from './write-index.ts';
@@ -9,7 +9,7 @@ import { itemsRead, itemsWritten, type WriteIndex } from './write-index.ts';
 const maxExaminedWrites = 500;
 
 /** The `cacheFor` behind a response that came from a CDN. */
-export function findCacheFor({ cacheForCalls }: Journal, request: Trail): Step | undefined {
+export function findCacheFor({ cacheForCalls }: Journal, request: Trail): TrailStep | undefined {
   if (!request.ok || request.runs > 0) return undefined;
   const isSameExchange = ({ name, steps, output }: Trail): boolean =>
     name === request.name &&
@@ -23,9 +23,9 @@ export function findRelatedSteps(
   journal: Journal,
   index: WriteIndex,
   trails: readonly Trail[],
-  revealingCall: Step | undefined,
+  revealingCall: TrailStep | undefined,
   until: number,
-): Step[] {
+): TrailStep[] {
   const steps = trails.flatMap((trail) => trail.steps).filter(({ at }) => at <= until);
   const known = new Set(steps);
   const ignored = journal.thirdPartyCalls.findLast(({ step, isIgnored }) => isIgnored && known.has(step));
@@ -40,14 +40,14 @@ export function findRelatedSteps(
   return related.filter((step) => step !== undefined);
 }
 
-function inputOf({ args: [input] = [] }: Step): { key: unknown; content: unknown } {
+function inputOf({ args: [input] = [] }: TrailStep): { key: unknown; content: unknown } {
   if (!isRecord(input)) return { key: undefined, content: input };
   const { idempotencyKey: key, ...content } = input;
   return { key, content };
 }
 
 /** The last call that the same third party carried out with the same idempotency key or the same input. */
-function findEarlierCall({ thirdPartyCalls }: Journal, call: Step): Step | undefined {
+function findEarlierCall({ thirdPartyCalls }: Journal, call: TrailStep): TrailStep | undefined {
   const { key, content } = inputOf(call);
   const position = thirdPartyCalls.findIndex(({ step }) => step === call);
   const earlier = thirdPartyCalls.slice(0, position).findLast(({ step, isIgnored }) => {
@@ -60,11 +60,15 @@ function findEarlierCall({ thirdPartyCalls }: Journal, call: Step): Step | undef
 }
 
 /** The last query by a finished job of a table that these steps had written. A job that passes over a row writes nothing. */
-function findLastPoll({ trails }: Journal, steps: readonly Step[], until: number): Step | undefined {
+function findLastPoll(
+  { trails }: Journal,
+  steps: readonly TrailStep[],
+  until: number,
+): TrailStep | undefined {
   const firstWrites = new Map<string, number>();
   for (const step of steps.toSorted((a, b) => b.order - a.order))
     for (const { table } of writesOf(step)) firstWrites.set(`${step.component} ${table}`, step.order);
-  const isPoll = ({ component, query, order }: Step): boolean =>
+  const isPoll = ({ component, query, order }: TrailStep): boolean =>
     query !== undefined && order > (firstWrites.get(`${component} ${query.table}`) ?? Infinity);
   const jobs = trails.filter(
     ({ isJob, attempts }) => isJob && (attempts[0]?.ending?.at ?? Infinity) <= until,
@@ -73,14 +77,14 @@ function findLastPoll({ trails }: Journal, steps: readonly Step[], until: number
 }
 
 /** For a handler that made no call: its last call in the same process, if that failed. */
-function findFailureBeforeSilence(trails: readonly Trail[]): Step | undefined {
+function findFailureBeforeSilence(trails: readonly Trail[]): TrailStep | undefined {
   const attempts = trails.flatMap((trail) => trail.attempts);
   return attempts.find(({ calls, previousCall }) => calls.length === 0 && previousCall?.isFault)
     ?.previousCall;
 }
 
 /** The last write to an item of these steps by a handler that had carried on after a failed call, and that call. */
-function findWriteAfterFailure(index: WriteIndex, steps: readonly Step[]): Step[] {
+function findWriteAfterFailure(index: WriteIndex, steps: readonly TrailStep[]): TrailStep[] {
   const accesses = steps.flatMap((step) => (step.query ? [] : [...itemsRead(step), ...itemsWritten(step)]));
   const items = new Set(accesses.map(({ item }) => item));
   const writes = [...items].flatMap((item) => index.of(item)).map(({ step }) => step);

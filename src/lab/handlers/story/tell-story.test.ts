@@ -1,13 +1,23 @@
 import { expect, test } from 'vitest';
 import type { Stored } from '../handler-api.ts';
-import { run, type Handler, type Handlers, type Setup, type TestWorkload } from '../handlers-fixture.ts';
+import {
+  run,
+  type TestHandler,
+  type TestHandlers,
+  type Setup,
+  type TestWorkload,
+} from '../handlers-fixture.ts';
 import { ValuePrinter } from './readable.ts';
 import { formatStory } from './story-text.ts';
 
 const tables = { counts: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] } };
 
 /** Plays `before`, and then blames a read alone, as a workload does that cannot tell who is at fault. */
-async function tell(handlers: Handlers, before: (world: Stored) => Promise<unknown>, setup: Partial<Setup>) {
+async function tell(
+  handlers: TestHandlers,
+  before: (world: Stored) => Promise<unknown>,
+  setup: Partial<Setup>,
+) {
   const workload: TestWorkload = (world) => {
     let hasStarted = false;
     async function play(): Promise<void> {
@@ -31,7 +41,7 @@ async function tell(handlers: Handlers, before: (world: Stored) => Promise<unkno
 }
 
 test('a story has the request that wrote the bad value, with its row, and no bystander', async () => {
-  const handlers: Handlers = {
+  const handlers: TestHandlers = {
     write: (row, { db }) => db.counts.put(row),
     read: (_, { db }) => db.counts.get({ id: 1 }),
   };
@@ -53,7 +63,7 @@ test('a story has the request that wrote the bad value, with its row, and no bys
 });
 
 test('a story has the restart of a cache, and the write that followed it', async () => {
-  const handlers: Handlers = {
+  const handlers: TestHandlers = {
     write: (value, { cache }) => cache.prepend('list', value, { max: 5 }),
     read: (_, { cache }) => cache.get('list'),
   };
@@ -68,7 +78,7 @@ test('a story has the restart of a cache, and the write that followed it', async
 });
 
 test('a story has a scheduled job that keeps conflicting, and the write that it conflicts with', async () => {
-  const handlers: Handlers = {
+  const handlers: TestHandlers = {
     write: (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 }),
     read: (_, { db }) => db.counts.get({ id: 2 }),
     queue: (_, { db }) =>
@@ -136,9 +146,9 @@ test('a growing backlog comes before the late data that it causes', async () => 
 });
 
 test('a request has the first lines that it printed, and none of a concurrent request', async () => {
-  const handlers = ({ console, setTimeout }: Stored): Handlers => {
+  const handlers = ({ console, setTimeout }: Stored): TestHandlers => {
     const printAs =
-      (name: string): Handler =>
+      (name: string): TestHandler =>
       async (_, { db }) => {
         console.log(name, 'starts');
         await db.counts.get({ id: 1 });
@@ -170,7 +180,7 @@ test.each([
 });
 
 test('a write to a sorted set shows its member, whatever its rank', async () => {
-  const handlers: Handlers = {
+  const handlers: TestHandlers = {
     write: (score, { cache }) => cache.sortedAdd('set', { member: `m${score}`, score }),
     read: (_, { cache }) => cache.sortedRange('set'),
   };
@@ -189,7 +199,7 @@ const writeAndWait = async (world: Stored) => {
 };
 
 test('a story has the writer of a row that has expired', async () => {
-  const handlers: Handlers = {
+  const handlers: TestHandlers = {
     write: (row, { db }) => db.counts.put(row, { ttlMs: 50 }),
     read: (_, { db }) => db.counts.get({ id: 1 }),
   };
@@ -197,7 +207,7 @@ test('a story has the writer of a row that has expired', async () => {
 });
 
 test('a story has the job that passes over a row', async () => {
-  const handlers: Handlers = {
+  const handlers: TestHandlers = {
     write: (row, { db }) => db.counts.put(row),
     read: (_, { db }) => db.counts.get({ id: 1 }),
     queue: (_, { db }) => db.counts.query({ n: { gt: 3 } }),
@@ -208,7 +218,7 @@ test('a story has the job that passes over a row', async () => {
 
 test('a story has the request whose response a CDN has kept', async () => {
   const parts = { users: { calls: [{ to: 'cdn' }] }, cdn: { calls: [{ to: 'api' }] }, api: {} };
-  const read: Handler = (_, { cacheFor }) => cacheFor(5_000) ?? 'old';
+  const read: TestHandler = (_, { cacheFor }) => cacheFor(5_000) ?? 'old';
   const { text } = await tell({ read }, (world) => world.call('read', {}), { parts });
   expect(text).toMatch(/A +read: cacheFor\(5000\)[^]*B .*from the cache of cdn/);
 });

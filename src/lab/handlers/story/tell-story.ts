@@ -2,7 +2,7 @@
 import type { HandlerStory, StoryStep } from '../../model/handler-findings.ts';
 import type { RunState } from '../invocation.ts';
 import { attemptsIn, targetOf } from '../stepping/attempt-ref.ts';
-import { relevance, type Access, type Step, type Trail } from '../trail.ts';
+import { relevance, type Access, type TrailStep, type Trail } from '../trail.ts';
 import { findContributors, withSteps, type Contributors } from './contributors.ts';
 import { tellFaults } from './injected-faults.ts';
 import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
@@ -11,7 +11,7 @@ import { ValuePrinter } from './readable.ts';
 import { findCacheFor, findRelatedSteps } from './related-steps.ts';
 import { WriteIndex } from './write-index.ts';
 
-export interface Failure {
+export interface StoryFailure {
   title: string;
   /** The last is the request that showed the failure. */
   evidence: readonly Trail[];
@@ -27,7 +27,7 @@ export interface Failure {
   /** False if a request was slow or failed, so that the writers of its data do not matter. */
   isAboutData?: boolean;
   /** Set to tell every step of the evidence, with the indexes of these calls. */
-  calls?: readonly { index: number; step: Step }[];
+  calls?: readonly { index: number; step: TrailStep }[];
 }
 
 /** A longer trail is cut down to the steps that touch what matters. */
@@ -40,7 +40,7 @@ const maxEvents = 4;
 /** The clock of a story starts again after a gap of this length, so that its times stay short. */
 const longGapMs = 60_000;
 
-export function tellStory({ journal, injector }: RunState, failure: Failure): HandlerStory {
+export function tellStory({ journal, injector }: RunState, failure: StoryFailure): HandlerStory {
   const { title, evidence, line, calls } = failure;
   const last = evidence.at(-1);
   // What a write has started can go wrong after its response.
@@ -55,7 +55,7 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   const events = findEvents(journal, own, until, answered);
   const known = [...own, ...contributors.links, ...faults];
   // The nodes of a cache restart together, and the one that had the entry stands for all.
-  const isKnown = (event: Step): boolean =>
+  const isKnown = (event: TrailStep): boolean =>
     known.some(({ at, note }) => at === event.at && note === event.note);
   const all = [...new Set([...known, ...events.filter((event) => !isKnown(event))])];
   const steps = all.filter(({ at }) => at <= until).sort(byTime);
@@ -71,9 +71,9 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
     attempts: attemptsIn(trail, steps),
   }));
   // A batch of messages is one run of a handler for several requests.
-  const labelOf = ({ causes }: Step): string =>
+  const labelOf = ({ causes }: TrailStep): string =>
     requests[trails.findIndex((trail) => causes.includes(trail))]?.label ?? '';
-  const describe = (step: Step): StoryStep => {
+  const describe = (step: TrailStep): StoryStep => {
     const { at, handler, component, result, note, isFault } = step;
     const accesses = shownAccesses(step, shared);
     const rows = accesses.map((access) => printer.row(access, step.writes !== undefined));
@@ -97,7 +97,7 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
   };
   const logs = new Set(trails.flatMap((trail) => trail.logs).filter(({ at }) => at <= until));
   const shown = [...steps, ...logs].sort(byTime);
-  const opening = Math.max(0, shown.indexOf(findOpening(steps, failure, faults) as Step));
+  const opening = Math.max(0, shown.indexOf(findOpening(steps, failure, faults) as TrailStep));
   const hits = failure.isAboutData === false ? [] : (injector?.hits ?? []).filter(({ at }) => at <= until);
   const cause = tellFaults(hits, steps, until, new Phrases(printer, labelOf));
   return { title, cause, line, origin, requests, steps: shown.map(describe), decisive: opening };
@@ -105,8 +105,8 @@ export function tellStory({ journal, injector }: RunState, failure: Failure): Ha
 
 function gatherSteps(
   journal: Journal,
-  failure: Failure,
-  faults: readonly Step[],
+  failure: StoryFailure,
+  faults: readonly TrailStep[],
   until: number,
 ): Contributors {
   const { evidence, isAboutData = true, isException } = failure;
@@ -128,14 +128,14 @@ function gatherSteps(
   );
 }
 
-const byTime = (a: Step, b: Step): number => a.at - b.at || a.order - b.order;
+const byTime = (a: TrailStep, b: TrailStep): number => a.at - b.at || a.order - b.order;
 
-function accessesOf(step: Step): Access[] {
+function accessesOf(step: TrailStep): Access[] {
   return step.writes ? writesOf(step) : readsOf(step);
 }
 
 /** The rows, entries and objects that one step of the story writes and another uses, or that a fault has hit. */
-function findSharedItems({ trails, links }: Contributors, faults: readonly Step[]): Set<string> {
+function findSharedItems({ trails, links }: Contributors, faults: readonly TrailStep[]): Set<string> {
   const steps = new Set([...trails.flatMap((trail) => trail.steps), ...links]);
   const users = new Map<string, Set<unknown>>();
   const written = new Set<string>();
@@ -151,8 +151,8 @@ function findSharedItems({ trails, links }: Contributors, faults: readonly Step[
   return new Set([...[...written].filter((item) => (users.get(item)?.size ?? 0) > 1), ...hit]);
 }
 
-function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
-  const matters = (step: Step): boolean =>
+function stepsToShow(trail: Trail, shared: ReadonlySet<string>): TrailStep[] {
+  const matters = (step: TrailStep): boolean =>
     step.call === undefined ||
     step.relevance > relevance.none ||
     accessesOf(step).some((access) => shared.has(itemOf(step, access)));
@@ -180,17 +180,18 @@ function stepsToShow(trail: Trail, shared: ReadonlySet<string>): Step[] {
 /** The crashes and restarts during a story. A planned restart matters only to a handler that answers from its memory. */
 function findEvents(
   { events }: Journal,
-  steps: readonly Step[],
+  steps: readonly TrailStep[],
   until: number,
   last: Trail | undefined,
-): Step[] {
+): TrailStep[] {
   const from = Math.min(...steps.map(({ at }) => at));
   const usesMemory = last?.steps.every(({ component }) => component === undefined);
-  const isInTime = ({ at, isFault }: Step): boolean => at >= from && (isFault ? at < until : at <= until);
+  const isInTime = ({ at, isFault }: TrailStep): boolean =>
+    at >= from && (isFault ? at < until : at <= until);
   return events.filter((event) => isInTime(event) && (event.isFault || usesMemory)).slice(-maxEvents);
 }
 
-function shownAccesses(step: Step, shared: ReadonlySet<string>): Access[] {
+function shownAccesses(step: TrailStep, shared: ReadonlySet<string>): Access[] {
   const accesses = accessesOf(step);
   const important = accesses.filter((access) => shared.has(itemOf(step, access)));
   const isEvent = step.causes.length === 0;
@@ -199,7 +200,7 @@ function shownAccesses(step: Step, shared: ReadonlySet<string>): Access[] {
 }
 
 /** A call names its items in its arguments, even if it never reaches the store. */
-function linkToItems(step: Step, shown: readonly Access[]): Pick<StoryStep, 'hasItems' | 'items'> {
+function linkToItems(step: TrailStep, shown: readonly Access[]): Pick<StoryStep, 'hasItems' | 'items'> {
   const { attempt, callee, args = [], writes } = step;
   if (!attempt && shown.length > 0)
     return { hasItems: true, items: shown.map((access) => itemOf(step, access)) };
@@ -212,10 +213,10 @@ function linkToItems(step: Step, shown: readonly Access[]): Pick<StoryStep, 'has
  * Otherwise, it opens on the last step without a line of the request that showed the failure: usually its response.
  */
 function findOpening(
-  steps: readonly Step[],
-  { line, evidence }: Failure,
-  faults: readonly Step[],
-): Step | undefined {
+  steps: readonly TrailStep[],
+  { line, evidence }: StoryFailure,
+  faults: readonly TrailStep[],
+): TrailStep | undefined {
   const fault = faults.findLast((step) => steps.includes(step));
   if (fault) return fault;
   const witness = evidence.at(-1);

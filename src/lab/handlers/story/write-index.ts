@@ -1,19 +1,19 @@
 /** The writes of a run by row, cache entry or object. It is built only for a failure. */
-import type { Access, Step } from '../trail.ts';
+import type { Access, TrailStep } from '../trail.ts';
 import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
 
 /** One read or write of an item, with the step that made it. */
 export interface ItemAccess extends Access {
-  step: Step;
+  step: TrailStep;
   item: string;
 }
 
-function locate(step: Step, accesses: readonly Access[]): ItemAccess[] {
+function locate(step: TrailStep, accesses: readonly Access[]): ItemAccess[] {
   return accesses.map((access) => ({ ...access, step, item: itemOf(step, access) }));
 }
 
-export const itemsRead = (step: Step): ItemAccess[] => locate(step, readsOf(step));
-export const itemsWritten = (step: Step): ItemAccess[] => locate(step, writesOf(step));
+export const itemsRead = (step: TrailStep): ItemAccess[] => locate(step, readsOf(step));
+export const itemsWritten = (step: TrailStep): ItemAccess[] => locate(step, writesOf(step));
 
 export class WriteIndex {
   readonly #byItem = new Map<string, ItemAccess[]>();

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { clients, run, type RunOptions } from '../../engine/run-fixture.ts';
+import { clients, run, type TestRunOptions } from '../../engine/run-fixture.ts';
 
 const service = (calls: object[], settings: object = {}): object => ({ kind: 'service', calls, ...settings });
 const database = { kind: 'database' };
 const users = (operations: object, to = 'app'): object => clients({ to }, { operations });
 const save = { type: 'write', perSecond: 20 };
-const blame = (parts: object, options: RunOptions = {}): string => {
+const blame = (parts: object, options: TestRunOptions = {}): string => {
   const { part, how } = run(parts, { seconds: 6, ...options }).explanation.blame ?? {};
   return `${String(part)}: ${String(how)}`;
 };

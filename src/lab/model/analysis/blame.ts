@@ -1,11 +1,11 @@
 import { sum } from '../../../domain/sum.ts';
 import { blameData, blameMissingCall, blameMissingStore } from './data-blame.ts';
 import type { Design } from '../design.ts';
-import type { Activity, Blame, Explanation, TimeBreakdown, Violation } from '../findings.ts';
+import type { Activity, Blame, Explanation, TimeBreakdown, ObjectiveViolation } from '../findings.ts';
 import { displayName, formatDuration, formatPercent, formatPeriod } from '../format.ts';
 import { isProxy } from '../kinds.ts';
 import { saturatedUtilisation } from './objective.ts';
-import type { ComponentResult, Failure, IntervalResult, SimulationResult } from '../result.ts';
+import type { ComponentResult, FailedRequests, IntervalResult, SimulationResult } from '../result.ts';
 import {
   describeOutage,
   describeUtilisation,
@@ -16,10 +16,10 @@ import {
 } from './saturation.ts';
 import { callersFirst, trafficOf } from '../traffic.ts';
 
-const latencyRules: readonly Violation['rule'][] = ['p99Ms', 'faultP99Ms'];
-const errorRules: readonly Violation['rule'][] = ['errors', 'faultErrors'];
-const periodRules: readonly Violation['rule'][] = ['windowMs', 'recoverMs'];
-const backlogRules: readonly Violation['rule'][] = ['overload', 'backlog', 'queuedMs'];
+const latencyRules: readonly ObjectiveViolation['rule'][] = ['p99Ms', 'faultP99Ms'];
+const errorRules: readonly ObjectiveViolation['rule'][] = ['errors', 'faultErrors'];
+const periodRules: readonly ObjectiveViolation['rule'][] = ['windowMs', 'recoverMs'];
+const backlogRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
 
 /** The ID of the component in which the learner's code threw. */
 export const componentThatThrew = ({ parts }: Pick<SimulationResult, 'parts'>): string | undefined =>
@@ -37,7 +37,7 @@ export function findBottleneck(design: Design, result: SimulationResult): Blame 
       part: thrower,
       how: `${displayName(design, thrower)}: your code threw ${String(parts[thrower]?.threw)}`,
     };
-  const find = (rules: readonly Violation['rule'][]): Violation | undefined =>
+  const find = (rules: readonly ObjectiveViolation['rule'][]): ObjectiveViolation | undefined =>
     violations.find(({ rule }) => rules.includes(rule));
   // Failures that the objective allows, as those during a failover, explain nothing.
   const fromMs = find(['faultErrors']) ? 0 : (find(periodRules)?.fromMs ?? 0);
@@ -102,7 +102,7 @@ function blameIncomplete(design: Design, { operations, parts }: SimulationResult
   return missing ?? (read ? blameMissingStore(design, read) : { part, how });
 }
 
-function blameFailure(design: Design, result: SimulationResult, failure: Failure): Blame {
+function blameFailure(design: Design, result: SimulationResult, failure: FailedRequests): Blame {
   const { cause, part, lastMs = result.seconds * 1_000 } = failure;
   const name = displayName(design, part);
   const share = `${formatPercent(failure.share)} of all requests`;

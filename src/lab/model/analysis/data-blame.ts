@@ -1,6 +1,6 @@
 /** Explains work that requests have skipped, and what went wrong with their data. */
 import type { Design } from '../design.ts';
-import type { Blame, Violation, WriteStory } from '../findings.ts';
+import type { Blame, ObjectiveViolation, WriteStory } from '../findings.ts';
 import { displayName } from '../format.ts';
 import { hasRole } from '../kinds.ts';
 import { flowsOf, trafficOf, type Flow, type Traffic } from '../traffic.ts';
@@ -69,7 +69,11 @@ export function blameMissingStore(design: Design, stream: Traffic): Blame {
 }
 
 /** A missing call or store, or else the decisive steps of one write that went wrong. */
-export function blameData(design: Design, stories: WriteStory[], violation: Violation): Blame | undefined {
+export function blameData(
+  design: Design,
+  stories: WriteStory[],
+  violation: ObjectiveViolation,
+): Blame | undefined {
   const { rule, part, operation } = violation;
   const stream = trafficOf(design).find(({ name, writes }) => name === operation && (name ?? writes > 0));
   const list = rule === 'lost' ? 'eventually' : rule === 'degraded' && 'wants';

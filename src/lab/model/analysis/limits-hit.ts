@@ -1,13 +1,13 @@
 /** Limits on retries, hedges and autoscaling. A run that hits one looks like any overload, so it has to be named. */
 import type { Design } from '../design.ts';
-import type { Violation } from '../findings.ts';
+import type { ObjectiveViolation } from '../findings.ts';
 import { displayName, formatCount, formatDuration, formatNumber, formatPercent } from '../format.ts';
 import type { SimulationResult } from '../result.ts';
 
 export function findAmplification(
   design: Design,
   { parts, offered }: Pick<SimulationResult, 'parts' | 'offered'>,
-): Violation[] {
+): ObjectiveViolation[] {
   const { amplification: limit = Infinity } = design.objective;
   const [busiest] = Object.entries(parts).sort(([, a], [, b]) => b.perSecond - a.perSecond);
   if (!busiest || offered === 0 || busiest[1].perSecond <= limit * offered) return [];

@@ -1,6 +1,6 @@
 import type { Component } from '../components.ts';
 import type { Design, Objective } from '../design.ts';
-import type { Violation, WriteStory } from '../findings.ts';
+import type { ObjectiveViolation, WriteStory } from '../findings.ts';
 import {
   displayName,
   formatCount,
@@ -29,10 +29,10 @@ export const clearlyExceeds = (count: number, allowed: number): boolean =>
 export function findDataViolations(
   objective: Objective,
   { data, degraded, writes, stories }: OperationResult & { writes: number; stories: readonly WriteStory[] },
-): Violation[] {
+): ObjectiveViolation[] {
   const { lost = 0, deadLetters = objective.errors, duplicates, staleMs = 0, ownStale } = objective;
-  const violations: Violation[] = [];
-  const add = (rule: Violation['rule'], text: string, problem?: WriteStory['problem']): void => {
+  const violations: ObjectiveViolation[] = [];
+  const add = (rule: ObjectiveViolation['rule'], text: string, problem?: WriteStory['problem']): void => {
     const part = stories.find((story) => story.problem === problem)?.part;
     violations.push({ rule, text, ...(part !== undefined && { part }) });
   };
@@ -73,12 +73,12 @@ export function findDataViolations(
 type Measured = Pick<SimulationResult, 'seconds' | 'parts' | 'moments' | 'data'>;
 
 /** The violations by single components: overload, growing backlogs, delays, lost messages and full disks. */
-export function findComponentViolations(design: Design, measured: Measured): Violation[] {
+export function findComponentViolations(design: Design, measured: Measured): ObjectiveViolation[] {
   return Object.entries(design.parts).flatMap(([id, component]) => {
     const result = measured.parts[id] as ComponentResult;
     const name = displayName(design, id);
     const context = { id, name, component, result, measured, objective: design.objective };
-    const threw: Violation[] =
+    const threw: ObjectiveViolation[] =
       result.threw === undefined
         ? []
         : [{ rule: 'threw', text: `${name}: your code threw ${result.threw.replace(/\.?$/, '.')}` }];
@@ -99,12 +99,21 @@ interface ComponentContext {
 }
 
 /** At most one violation: each of them implies the later ones. */
-function findOverload({ id, name, component, result, measured, objective }: ComponentContext): Violation[] {
+function findOverload({
+  id,
+  name,
+  component,
+  result,
+  measured,
+  objective,
+}: ComponentContext): ObjectiveViolation[] {
   const { asked, askedMost, perSecond, queuedMs, network = 0 } = result;
   const calls = perSecond * measured.seconds;
-  const violation = (rule: Violation['rule'], text: string): Violation[] => [{ rule, text }];
+  const violation = (rule: ObjectiveViolation['rule'], text: string): ObjectiveViolation[] => [
+    { rule, text },
+  ];
   // What was admitted shows that there is an overload, but not its size: `engine/demand/` measures that.
-  const overload = (what: string): Violation[] =>
+  const overload = (what: string): ObjectiveViolation[] =>
     violation('overload', `${what} receives more work than it can do.`);
   if (asked > 1) return overload(name);
   // Few calls spread unevenly.
@@ -163,9 +172,9 @@ function findStorageViolations({
   result,
   measured,
   objective,
-}: ComponentContext): Violation[] {
+}: ComponentContext): ObjectiveViolation[] {
   const { dropped = 0, lagMs, storedGb = 0, perSecond } = result;
-  const violations: Violation[] = [];
+  const violations: ObjectiveViolation[] = [];
   // Messages that carry a client's write are already counted as lost writes.
   const allowed = Math.max(objective.errors, objective.lost ?? 0) * perSecond * measured.seconds;
   if (dropped > allowed && measured.data.lost === 0)
@@ -195,6 +204,6 @@ function findStorageViolations({
 export function symptomsOf({
   violations,
   explanation,
-}: Pick<SimulationResult, 'violations' | 'explanation'>): Violation[] {
+}: Pick<SimulationResult, 'violations' | 'explanation'>): ObjectiveViolation[] {
   return explanation.overloads ? violations.filter(({ rule }) => rule !== 'overload') : violations;
 }

@@ -3,7 +3,7 @@ import { compileFunction } from 'node:vm';
 import { toFailure } from '../../../grading/engine/failures/failure.ts';
 import { evaluateModule, type ModuleEnvironment } from '../../../grading/engine/modules.ts';
 import { createProgramChannel } from '../../../grading/engine/program-channel.ts';
-import { Connection } from '../../../grading/programs/connection.ts';
+import { ProgramConnection } from '../../../grading/programs/connection.ts';
 import type { ProgramJob } from '../../../grading/programs/program-under-test.ts';
 import { standInPackage } from '../../../grading/programs/stand-in-files.ts';
 import { createStandIns } from '../../../grading/programs/stand-ins.ts';
@@ -50,7 +50,9 @@ async function runNode(job: NodeJob): Promise<void> {
 }
 
 function connectStandIns({ kata, declared }: ProgramJob, storage: FileStorage): object {
-  const connection = new Connection(createProgramChannel(), kata, { onLog: (line) => console.log(line) });
+  const connection = new ProgramConnection(createProgramChannel(), kata, {
+    onLog: (line) => console.log(line),
+  });
   return {
     standIns: createStandIns(declared, connection, { onNode: () => ({ storage: storage.contents() }) }),
   };

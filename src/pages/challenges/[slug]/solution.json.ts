@@ -1,6 +1,6 @@
 import type { APIRoute } from 'astro';
 import { investigatedScenario } from '../../../lab/challenge/investigation.ts';
-import type { Solution } from '../../../lab/challenge/schema.ts';
+import type { ChallengeSolution } from '../../../lab/challenge/schema.ts';
 import { renderMarkdown } from '../../../loaders/challenges/challenge-texts.ts';
 import { loadChallenges } from '../../../loaders/challenges/challenges.ts';
 
@@ -12,7 +12,7 @@ export async function getStaticPaths() {
       references,
       commentary: renderMarkdown(commentary),
       postmortem: investigatedScenario(scenarios)?.incident?.postmortem,
-    } satisfies Solution,
+    } satisfies ChallengeSolution,
   }));
 }
 

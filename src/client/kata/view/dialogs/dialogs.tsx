@@ -11,7 +11,7 @@ import { Problems } from './problems.tsx';
 import { ReplayView } from './replay-view.tsx';
 import { SolutionView } from './solution-view.tsx';
 import { steppedTest, StepperView, withBookmark } from './stepper-view.tsx';
-import type { StepsRequest } from '../../state/step-recorder.ts';
+import type { KataStepsRequest } from '../../state/step-recorder.ts';
 
 type DialogName =
   | 'files'
@@ -33,7 +33,7 @@ export function openDialog(name: DialogName): void {
   else element(name)?.showModal();
 }
 
-export function openStepper(request: StepsRequest): void {
+export function openStepper(request: KataStepsRequest): void {
   steppedTest.value = withBookmark(request);
   openDialog('stepper');
 }

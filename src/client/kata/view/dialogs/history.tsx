@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Workspace } from '../../state/workspace.ts';
 import { kataProgress } from '../../../../browser/storage/passes.ts';
-import type { Snapshot } from '../../../../browser/storage/records.ts';
+import type { WorkspaceSnapshot } from '../../../../browser/storage/records.ts';
 import { changedFiles } from '../../verdict/changed-files.ts';
 import { formatTime } from '../../../../grading/verdict/format.ts';
 import { stageIds } from '../../verdict/stages.ts';
@@ -10,11 +10,11 @@ import { snapshotReasons } from '../../../../browser/storage/snapshot-reasons.ts
 
 /** The kata's snapshots, newest first. They are read when the dialog opens. */
 export function History({ workspace, onDone }: { workspace: Workspace; onDone: () => void }) {
-  const [snapshots, setSnapshots] = useState<readonly Snapshot[] | Error>();
+  const [snapshots, setSnapshots] = useState<readonly WorkspaceSnapshot[] | Error>();
   useEffect(() => {
     void workspace.history.list().then(setSnapshots, (error: unknown) => setSnapshots(error as Error));
   }, [workspace]);
-  const restore = (snapshot: Snapshot) => {
+  const restore = (snapshot: WorkspaceSnapshot) => {
     onDone();
     void workspace.history.restore(snapshot);
   };
@@ -43,7 +43,7 @@ export function History({ workspace, onDone }: { workspace: Workspace; onDone: (
 }
 
 /** Expands to a diff against the current code. */
-function SnapshotItem({ snapshot, workspace }: { snapshot: Snapshot; workspace: Workspace }) {
+function SnapshotItem({ snapshot, workspace }: { snapshot: WorkspaceSnapshot; workspace: Workspace }) {
   const [isOpen, setOpen] = useState(false);
   const { kata, code } = workspace;
   const { id, at, reason, files } = snapshot;

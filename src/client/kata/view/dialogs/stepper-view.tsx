@@ -4,18 +4,18 @@ import type { Failure, SourceLocation } from '../../../../domain/report.ts';
 import type { Bookmark, Recording } from '../../../../domain/steps/recording.ts';
 import { splitMessage } from '../../../../grading/verdict/failure-text.ts';
 import { InlineCode } from '../../../ui/inline-code.tsx';
-import type { StepsRequest } from '../../state/step-recorder.ts';
+import type { KataStepsRequest } from '../../state/step-recorder.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { useSteps } from '../../state/use-steps.ts';
 
 /** The test that the dialog shows. */
-export const steppedTest = signal<StepsRequest | undefined>();
+export const steppedTest = signal<KataStepsRequest | undefined>();
 
 /** The call at which the learner has left each test, by the test's ID. */
 const bookmarks = new Map<string, Bookmark>();
 
 /** Makes a request return to that call, unless it asks for an event of the replay. */
-export const withBookmark = (request: StepsRequest): StepsRequest =>
+export const withBookmark = (request: KataStepsRequest): KataStepsRequest =>
   request.event === undefined ? { ...request, bookmark: bookmarks.get(request.test.id) } : request;
 
 interface StepperViewProps {
@@ -29,7 +29,7 @@ export function StepperView(props: StepperViewProps) {
   return steppedTest.value ? <RecordedSteps {...props} request={steppedTest.value} /> : null;
 }
 
-function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { request: StepsRequest }) {
+function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { request: KataStepsRequest }) {
   const { loaded, error } = useLazy('The stepper', () => import('../../../stepper/view/stepper.tsx'));
   const { result, retry } = useSteps(workspace, request);
   const stale = workspace.derived.stale[request.kind].value;
@@ -95,7 +95,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
 /** Says how the recorded run differs from the graded one, and where it opens. */
 function notesOn(
   { verdict, caseCount = 1, isAtBookmark }: Recording,
-  { test, bookmark }: StepsRequest,
+  { test, bookmark }: KataStepsRequest,
 ): string[] {
   const [graded] = test.failures;
   const notes: string[] = [];

@@ -2,7 +2,7 @@ import type { HttpRequest, HttpResponse, HttpHeaders } from '../../../../domain/
 import type { SourceLocation } from '../../../../domain/report.ts';
 import type { RequestResult } from '../../../../grading/core/serve.ts';
 import { isHttpUrl, redirectOf } from '../../requests/redirect.ts';
-import type { Exchange } from '../../requests/log.ts';
+import type { HttpExchange } from '../../requests/log.ts';
 import type { RequestConsole } from '../../requests/request-console.ts';
 import { responseNote, requestLine, formatSize, statusLine, formatBody } from '../../requests/format.ts';
 import { formatDuration } from '../../../../grading/verdict/format.ts';
@@ -11,7 +11,7 @@ import { FailureView } from '../results/failure-view.tsx';
 import { StatusIcon } from '../results/status-icon.tsx';
 
 interface ExchangeProps {
-  exchange: Exchange;
+  exchange: HttpExchange;
   requests: RequestConsole;
   isNewest: boolean;
   onReveal: (location: SourceLocation) => void;
@@ -99,7 +99,7 @@ function SentRequest({ request }: { request: HttpRequest }) {
   );
 }
 
-function RedirectLink({ exchange, onFollow }: { exchange: Exchange; onFollow: () => void }) {
+function RedirectLink({ exchange, onFollow }: { exchange: HttpExchange; onFollow: () => void }) {
   const { request, answer, baseUrl } = exchange;
   const next = answer?.response && redirectOf(request, answer.response, baseUrl);
   if (!next) return null;

@@ -1,13 +1,13 @@
 import { useMemo } from 'preact/hooks';
 import { useLazy } from '../../../../browser/loading/use-lazy.ts';
-import type { StepsRequest } from '../../state/step-recorder.ts';
+import type { KataStepsRequest } from '../../state/step-recorder.ts';
 import type { Workspace } from '../../state/workspace.ts';
 import { useSteps } from '../../state/use-steps.ts';
 
 /** What it takes to step through a test. */
 export interface Stepping {
   workspace: Workspace;
-  request: StepsRequest;
+  request: KataStepsRequest;
 }
 
 /** Where a call that never ended was stuck, and any cycle in its objects. Edited code would give other lines. */

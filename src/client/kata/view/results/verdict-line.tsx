@@ -2,7 +2,7 @@ import { coreState, passesCore } from '../../../../domain/kata/core-tests.ts';
 import type { Report } from '../../../../domain/report.ts';
 import type { ResultsView } from '../../state/layout.ts';
 import type { Workspace } from '../../state/workspace.ts';
-import type { Verdict } from '../../../../browser/storage/records.ts';
+import type { KataVerdict } from '../../../../browser/storage/records.ts';
 import {
   formatDuration,
   formatTime,
@@ -15,7 +15,7 @@ import { StatusIcon } from './status-icon.tsx';
 interface VerdictLineProps {
   workspace: Workspace;
   running: boolean;
-  verdict: Verdict | undefined;
+  verdict: KataVerdict | undefined;
   view: ResultsView;
 }
 

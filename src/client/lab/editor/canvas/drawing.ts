@@ -12,10 +12,18 @@ import { blameLabel } from '../../results/verdict.ts';
 import { conditionLabels } from '../../settings.ts';
 import type { Positions } from '../sheet/sheet-link.ts';
 import type { Editing } from '../editing.ts';
-import { boxSize, labelSize, place, placeNotes, wrap, type Flow, type Route } from './placement.ts';
-import type { Point, Size } from '../../../ui/graph-layout.ts';
+import {
+  boxSize,
+  labelSize,
+  place,
+  placeNotes,
+  wrap,
+  type LayoutDirection,
+  type Route,
+} from './placement.ts';
+import type { LayoutPoint, Size } from '../../../ui/graph-layout.ts';
 
-interface PlacedComponent extends Point {
+interface PlacedComponent extends LayoutPoint {
   id: string;
   title: string;
   width: number;
@@ -59,7 +67,7 @@ export interface DrawnConnection extends Route {
   description: string;
 }
 
-export interface DrawnNote extends Point, Size {
+export interface DrawnNote extends LayoutPoint, Size {
   id: string;
   text: string;
   lines: string[];
@@ -69,7 +77,7 @@ export interface Drawing<Box = DrawnComponent> {
   components: Box[];
   connections: DrawnConnection[];
   notes: DrawnNote[];
-  flow: Flow;
+  flow: LayoutDirection;
   isPlacedByHand: boolean;
   isEditable?: boolean;
 }
@@ -108,12 +116,12 @@ function callPhrases(call: Call): string[] {
 export const describeCall = (call: Call): string => callPhrases(call).join(', ');
 
 /** In px. Labels are short in the direction of the flow, which limits the scale. */
-const labelWidths: Record<Flow, number> = { LR: 100, TB: 160 };
+const labelWidths: Record<LayoutDirection, number> = { LR: 100, TB: 160 };
 const noteWidth = 200;
 
 const labelLines = (
   calls: DrawnConnection['calls'],
-  flow: Flow,
+  flow: LayoutDirection,
   rateOf: (index: number) => string,
 ): string[] =>
   calls.flatMap(({ index, number, settings }) => {
@@ -137,7 +145,7 @@ export const findUnreached = (design: Design): string[] => {
 /** Lays a design out. This is the slow part of drawing, and it does not depend on the result. */
 export function drawDesign(
   design: Design,
-  flow: Flow,
+  flow: LayoutDirection,
   chosen: Positions | undefined,
   notes: Record<string, string> = {},
   rule?: Editing['restriction']['callSetting'],

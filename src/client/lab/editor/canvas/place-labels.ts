@@ -1,12 +1,12 @@
 /** Finds a place for the label of each arrow. */
 import type { dia } from '@joint/core';
-import type { Point, Size } from '../../../ui/graph-layout.ts';
+import type { LayoutPoint, Size } from '../../../ui/graph-layout.ts';
 import { keyOf } from '../selection.ts';
 import type { Drawing, DrawnComponent, DrawnConnection } from './drawing.ts';
 import { firstClear, labelSize } from './placement.ts';
 import { arrowLabels } from './shapes.ts';
 
-interface Spot extends Point {
+interface Spot extends LayoutPoint {
   position: dia.Link.LabelPosition;
 }
 
@@ -27,7 +27,7 @@ export function placeLabels(paper: dia.Paper, { components, connections, notes }
 }
 
 /** A box with its handle, and with the badges on its borders. */
-function areaOf({ x, y, width, height, note, backlog }: DrawnComponent): Point & Size {
+function areaOf({ x, y, width, height, note, backlog }: DrawnComponent): LayoutPoint & Size {
   return { x, y, width: width + 16, height: note || backlog ? height + 20 : height };
 }
 
@@ -35,7 +35,7 @@ function areaOf({ x, y, width, height, note, backlog }: DrawnComponent): Point &
 function fitLabel(
   view: dia.LinkView,
   { lines, labelAt }: DrawnConnection,
-  taken: (Point & Size)[],
+  taken: (LayoutPoint & Size)[],
 ): dia.Link.Label[] {
   const [first] = lines;
   if (first === undefined) return [];
@@ -50,7 +50,7 @@ function fitLabel(
 }
 
 /** The centres that a label can have: on its arrow, and then beside it. */
-function spotsFor(view: dia.LinkView, size: Size, wanted: Point | undefined): Spot[] {
+function spotsFor(view: dia.LinkView, size: Size, wanted: LayoutPoint | undefined): Spot[] {
   const along = wanted ? [view.getClosestPointRatio(wanted), ...distances] : distances;
   const dx = size.width / 2 + 8;
   const dy = size.height / 2 + 36;

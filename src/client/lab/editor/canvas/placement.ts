@@ -1,15 +1,15 @@
 import type { ComponentKind } from '../../../../lab/model/components.ts';
 import { hasCores, isProxy } from '../../../../lab/model/kinds.ts';
 import type { Position, Positions } from '../sheet/sheet-link.ts';
-import { layOutGraph, type Point, type Size } from '../../../ui/graph-layout.ts';
+import { layOutGraph, type LayoutPoint, type Size } from '../../../ui/graph-layout.ts';
 
 /** The direction of the calls in an automatic layout: from left to right, or from top to bottom. */
-export type Flow = 'LR' | 'TB';
+export type LayoutDirection = 'LR' | 'TB';
 
 /** Where a connection bends, and where its label is. Without them it is drawn directly. */
 export interface Route {
-  route: Point[];
-  labelAt?: Point | undefined;
+  route: LayoutPoint[];
+  labelAt?: LayoutPoint | undefined;
 }
 
 /** Text widths are estimated, so that a layout is the same before and after the fonts load. */
@@ -45,10 +45,10 @@ export const labelSize = (lines: readonly string[]): Size => ({
 });
 
 /** The first of some centres at which a label covers nothing that is `taken`. */
-export const firstClear = <P extends Point>(
+export const firstClear = <P extends LayoutPoint>(
   centres: readonly P[],
   size: Size,
-  taken: readonly (Point & Size)[],
+  taken: readonly (LayoutPoint & Size)[],
 ): P | undefined =>
   centres.find(({ x, y }) =>
     taken.every(
@@ -78,9 +78,9 @@ interface Arrow {
 export function place<B extends Box, A extends Arrow>(
   boxes: readonly B[],
   arrows: readonly A[],
-  flow: Flow,
+  flow: LayoutDirection,
   chosen: Positions | undefined,
-): { components: (B & Point)[]; connections: (A & Route)[] } {
+): { components: (B & LayoutPoint)[]; connections: (A & Route)[] } {
   // In reverse, because dagre then puts a component's first callee first.
   const edges = arrows.toReversed().map(({ id, to, lines }) => ({ from: id, to, label: labelSize(lines) }));
   const graph = layOutGraph(boxes, edges, {
@@ -117,7 +117,7 @@ export function place<B extends Box, A extends Arrow>(
       const { points, x, y } = graph.edgeOf(arrow.id, arrow.to);
       // The arrow runs level through its label, which would otherwise hide the bend.
       const half = flow === 'LR' ? labelSize(arrow.lines).width / 2 : 0;
-      const level = (at: Point): Point[] =>
+      const level = (at: LayoutPoint): LayoutPoint[] =>
         half && at.x === x
           ? [
               { x: x - half, y },
@@ -162,9 +162,9 @@ export function aligned(at: Position, others: readonly Position[]): Position {
 /** Notes that have no chosen position form a column below the components. */
 export function placeNotes<N extends Box>(
   notes: readonly N[],
-  boxes: readonly (Point & Size)[],
+  boxes: readonly (LayoutPoint & Size)[],
   chosen: Positions = {},
-): (N & Point)[] {
+): (N & LayoutPoint)[] {
   const left = Math.min(...boxes.map(({ x, width }) => x - width / 2));
   let bottom = 16 + Math.max(...boxes.map(({ y, height }) => y + height / 2));
   for (const { id, height } of notes) bottom = Math.max(bottom, (chosen[id]?.[1] ?? -Infinity) + height / 2);

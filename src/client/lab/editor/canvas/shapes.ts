@@ -2,7 +2,7 @@ import { dia, type anchors, type connectors } from '@joint/core';
 import { hasCores, isProxy, kinds } from '../../../../lab/model/kinds.ts';
 import { kindIcons } from '../icons.ts';
 import type { DrawnComponent, DrawnNote } from './drawing.ts';
-import { labelSize, lineHeight, type Flow } from './placement.ts';
+import { labelSize, lineHeight, type LayoutDirection } from './placement.ts';
 
 const part = (tagName: string, name: string): dia.MarkupNodeJSON => ({
   tagName,
@@ -31,7 +31,7 @@ export const createBox = (id: string): dia.Element =>
     ],
   });
 
-export function boxAttributes(component: DrawnComponent, flow: Flow): dia.Cell.Selectors {
+export function boxAttributes(component: DrawnComponent, flow: LayoutDirection): dia.Cell.Selectors {
   const { kind, width, height, load, backlog } = component;
   const lastLine = hasCores(kind) ? height - 15 : 39;
   const isBesideName = !hasCores(kind) && component.names.length > 0;

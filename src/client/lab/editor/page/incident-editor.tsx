@@ -1,5 +1,5 @@
 import { Button, Controls } from '../../../../figures/parts/button.tsx';
-import type { Fault } from '../../../../lab/model/design.ts';
+import type { ComponentFault } from '../../../../lab/model/design.ts';
 import { kinds } from '../../../../lab/model/kinds.ts';
 import { choice, Field, NameField } from '../../field.tsx';
 import { titleOf } from '../../results/labels.ts';
@@ -95,7 +95,7 @@ export function IncidentEditor({ editing, chosen, onChoose }: IncidentEditorProp
 const narrowing = ['zone', 'role', 'instances'];
 
 /** The settings of each type of fault, besides its target, start and duration. */
-const settingsByFault: Record<Fault['does'], readonly string[]> = {
+const settingsByFault: Record<ComponentFault['does'], readonly string[]> = {
   die: ['detectMs', ...narrowing],
   slow: ['times', ...narrowing],
   err: ['share', ...narrowing],
@@ -109,7 +109,7 @@ const settingsByFault: Record<Fault['does'], readonly string[]> = {
 
 interface FaultFieldsProps {
   editing: Editing;
-  fault: Fault;
+  fault: ComponentFault;
   written: Written;
   onChange: (fault: Written) => void;
 }
@@ -132,7 +132,7 @@ function FaultFields({ editing: { sheet, design }, fault, written, onChange }: F
   /** Another type of fault keeps the times, and the target if it can have it. */
   const changeType = (does: unknown): void => {
     const base = patched({ does }, { atMs: written.atMs, forMs: written.forMs });
-    const isTraffic = !settingsByFault[does as Fault['does']].includes('role');
+    const isTraffic = !settingsByFault[does as ComponentFault['does']].includes('role');
     const candidates = [...targets.slice(current, isTraffic ? current : current + 1), ...targets].map(
       ([target]) => ({ ...base, ...target }),
     );

@@ -23,7 +23,7 @@ import { patched } from '../sheet/edit.ts';
 import { inspectSheet } from '../sheet/inspect.ts';
 import { emptySheet } from '../sheet/sheet.ts';
 import type { Editing } from '../editing.ts';
-import type { Summary } from '../status-bar.tsx';
+import type { StatusSummary } from '../status-bar.tsx';
 import { usePanes } from '../use-panes.ts';
 import { IncidentEditor } from './incident-editor.tsx';
 import { LimitSearch } from './limit-search.tsx';
@@ -70,7 +70,7 @@ export function SheetEditor({ katas, first, helpUrl }: SheetEditorProps) {
   const measured = problem === undefined ? run.measured : undefined;
   const heading = problem ?? verdict(design, run.measured);
   const finalState = measured?.met ? 'passed' : 'failed';
-  const summary: Summary = {
+  const summary: StatusSummary = {
     text: measured?.met ? `${heading} ${explainVerdict(measured, load)}` : heading,
     state: run.busy ? 'running' : finalState,
   };

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { Button } from '../../../../figures/parts/button.tsx';
 import type { ComponentOf } from '../../../../lab/model/components.ts';
 import { kinds } from '../../../../lab/model/kinds.ts';
-import type { Operation } from '../../../../lab/model/operation.ts';
+import type { DesignOperation } from '../../../../lab/model/operation.ts';
 import { Field, NameField } from '../../field.tsx';
 import { formatRate, titleOf } from '../../results/labels.ts';
 import { operationObjectiveSettings, operationSettings } from '../../settings.ts';
@@ -100,7 +100,7 @@ interface OperationFieldsProps {
   editing: Editing;
   id: string;
   name: string;
-  operation: Operation;
+  operation: DesignOperation;
   canEdit: boolean;
 }
 

@@ -11,16 +11,16 @@ import {
   renameOperation,
   reroute,
   updateComponent,
-  type Parts,
+  type SheetParts,
 } from './edit.ts';
 import { firstProblem, inspectSheet, problemOf } from './inspect.ts';
 import { emptySheet, parseSheet, sheetKnobs, serialiseSheet } from './sheet.ts';
 import { attach, connect, insert } from './wiring.ts';
 
 const allKinds = Object.keys(kinds) as ComponentKind[];
-const sheetOf = (parts: Parts) => ({ title: 'Test', parts });
-const create = (parts: Parts, kind: ComponentKind): Parts => createComponent(parts, { kind }).parts;
-function add(parts: Parts, kind: ComponentKind, anchor?: string): Parts {
+const sheetOf = (parts: SheetParts) => ({ title: 'Test', parts });
+const create = (parts: SheetParts, kind: ComponentKind): SheetParts => createComponent(parts, { kind }).parts;
+function add(parts: SheetParts, kind: ComponentKind, anchor?: string): SheetParts {
   const created = createComponent(parts, { kind });
   return attach(created.parts, created.id, anchor);
 }
@@ -176,7 +176,7 @@ describe('editing', () => {
   it.each([
     [connect(withStore, 'database', 'service'), /^the calls Service → Database → Service form a cycle/],
     [
-      Array.from({ length: 38 }).reduce<Parts>((parts) => create(parts, 'service'), withStore),
+      Array.from({ length: 38 }).reduce<SheetParts>((parts) => create(parts, 'service'), withStore),
       /41 components: the maximum is 40/,
     ],
     [

@@ -5,7 +5,7 @@ import type { Sheet } from './sheet-link.ts';
 
 /* Changes to a design as it is written, without defaults. Each returns a new value, which may be invalid. */
 
-export type Parts = Sheet['parts'];
+export type SheetParts = Sheet['parts'];
 export type Written = Record<string, unknown>;
 export type WrittenCall = Written & { to: string; when?: string; only?: string[] };
 export type WrittenIncident = Written & { faults: Written[] };
@@ -17,7 +17,7 @@ export const operationsOf = (component: Written | undefined): Record<string, Wri
   (component?.operations ?? {}) as Record<string, Written>;
 
 /** The names of the operations of all clients. */
-export const operationNames = (parts: Parts): string[] =>
+export const operationNames = (parts: SheetParts): string[] =>
   Object.values(parts).flatMap((component) => Object.keys(operationsOf(component)));
 export const incidentsOf = (sheet: Sheet): WrittenIncident[] => (sheet.incidents ?? []) as WrittenIncident[];
 
@@ -36,12 +36,12 @@ export const mapValues = <A, B>(
 ): Record<string, B> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]));
 
-export const updateComponent = (parts: Parts, id: string, settings: Written): Parts => ({
+export const updateComponent = (parts: SheetParts, id: string, settings: Written): SheetParts => ({
   ...parts,
   [id]: patched(parts[id], settings),
 });
 
-export const withCalls = (parts: Parts, id: string, calls: readonly WrittenCall[]): Parts =>
+export const withCalls = (parts: SheetParts, id: string, calls: readonly WrittenCall[]): SheetParts =>
   updateComponent(parts, id, { calls: calls.length > 0 ? calls : undefined });
 
 export function unusedName(taken: object, wanted: string): string {
@@ -51,7 +51,7 @@ export function unusedName(taken: object, wanted: string): string {
 }
 
 /** Adds an unconnected component. A second one of its kind is numbered: `Cache 2`. */
-export function createComponent(parts: Parts, item: PaletteItem): { id: string; parts: Parts } {
+export function createComponent(parts: SheetParts, item: PaletteItem): { id: string; parts: SheetParts } {
   const wanted = item.id ?? item.kind;
   const id = unusedName(parts, wanted);
   const titles = Object.values(parts).map(({ title, kind }) => title ?? kinds[kind as ComponentKind].name);
@@ -139,7 +139,7 @@ export function reroute(
   });
 }
 
-export const disconnect = (parts: Parts, from: string, to: string): Parts =>
+export const disconnect = (parts: SheetParts, from: string, to: string): SheetParts =>
   withCalls(
     parts,
     from,
@@ -147,9 +147,9 @@ export const disconnect = (parts: Parts, from: string, to: string): Parts =>
   );
 
 /** Removes a component and the references to it. The callers of a removed intermediary call its callee. */
-export function removeComponent(parts: Parts, id: string): Parts {
+export function removeComponent(parts: SheetParts, id: string): SheetParts {
   const downstream = isIntermediary(parts[id]?.kind) ? callsOf(parts[id])[0]?.to : undefined;
-  let next: Parts = patched(parts, { [id]: undefined });
+  let next: SheetParts = patched(parts, { [id]: undefined });
   for (const [other, component] of Object.entries(next)) {
     const bypassed = callsOf(component).map((call) =>
       call.to === id ? { ...call, to: downstream ?? id } : call,

@@ -5,7 +5,7 @@ import {
   operationNames,
   patched,
   withCalls,
-  type Parts,
+  type SheetParts,
   type WrittenCall,
 } from './edit.ts';
 
@@ -15,14 +15,14 @@ const isStore = (kind: unknown): boolean => hasRole(kind, 'store');
 /** Whether a kind usually calls nothing. */
 const isLeaf = (kind: unknown): boolean => isKind(kind) && kinds[kind].callees.length === 0;
 
-const firstOfKind = (parts: Parts, kind: string): string | undefined =>
+const firstOfKind = (parts: SheetParts, kind: string): string | undefined =>
   Object.keys(parts).find((id) => parts[id]?.kind === kind);
 
-export const callersOf = (parts: Parts, id: string): string[] =>
+export const callersOf = (parts: SheetParts, id: string): string[] =>
   Object.keys(parts).filter((other) => callsOf(parts[other]).some(({ to }) => to === id));
 
 /** The first component from `id` downstream that is no intermediary, or else the last one. */
-export function behindIntermediaries(parts: Parts, id: string): string {
+export function behindIntermediaries(parts: SheetParts, id: string): string {
   const next = isIntermediary(parts[id]?.kind) ? callsOf(parts[id])[0]?.to : undefined;
   return next === undefined ? id : behindIntermediaries(parts, next);
 }
@@ -63,10 +63,10 @@ export function withRoute(all: string[], calls: readonly WrittenCall[], to: stri
 }
 
 /** Adds a call. A cache and a store become cache-aside, whichever comes first, and a queue receives the writes. */
-export function connect(parts: Parts, from: string, to: string): Parts {
+export function connect(parts: SheetParts, from: string, to: string): SheetParts {
   const calls = callsOf(parts[from]);
   const kindBehind = (id: string): unknown => parts[behindIntermediaries(parts, id)]?.kind;
-  const set = (next: readonly WrittenCall[]): Parts => withCalls(parts, from, next);
+  const set = (next: readonly WrittenCall[]): SheetParts => withCalls(parts, from, next);
   const kind = parts[to]?.kind;
   if (isProxy(parts[from]?.kind)) return set(withRoute(operationNames(parts), calls, to));
   if (isIntermediary(parts[from]?.kind) || calls.some((call) => call.to === to))
@@ -92,7 +92,7 @@ export function connect(parts: Parts, from: string, to: string): Parts {
 }
 
 /** Puts the unconnected component `id` into the connection between two others, if its kind belongs there. */
-export function insert(parts: Parts, id: string, from: string, to: string): Parts {
+export function insert(parts: SheetParts, id: string, from: string, to: string): SheetParts {
   const kind = parts[id]?.kind;
   const calls = callsOf(parts[from]);
   if (kind === 'cache') {
@@ -118,9 +118,9 @@ export function insert(parts: Parts, id: string, from: string, to: string): Part
 }
 
 /** Wires the unconnected component `id` to `anchor`, which is by default the first service. */
-export function attach(parts: Parts, id: string, anchor?: string): Parts {
+export function attach(parts: SheetParts, id: string, anchor?: string): SheetParts {
   const kind = parts[id]?.kind;
-  const others: Parts = patched(parts, { [id]: undefined });
+  const others: SheetParts = patched(parts, { [id]: undefined });
   const clients = firstOfKind(others, 'clients') ?? '';
   const near = anchor ?? firstOfKind(others, 'service') ?? clients;
   const isNearClients = parts[near]?.kind === 'clients';

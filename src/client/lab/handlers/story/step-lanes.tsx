@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { StoryStep } from '../../../../lab/model/handler-findings.ts';
-import { endsOf, type Lane } from './story-layout.ts';
+import { endsOf, type StoryLane } from './story-layout.ts';
 
 /** The middle of a step's first line of text, in px. */
 const arrowY = 13;
@@ -16,7 +16,7 @@ const faultShape = (
 const writeShape = <rect x={-4} y={-4} width={8} height={8} />;
 
 /** A request is a circle and a job is a square. It is filled while the client sends or receives. */
-function badge({ kind, id }: Lane, isClient: boolean) {
+function badge({ kind, id }: StoryLane, isClient: boolean) {
   return (
     <g class={isClient ? 'story-badge is-client' : 'story-badge'}>
       <rect x={-8} y={-8} width={16} height={16} rx={kind === 'job' ? 2 : 8} />
@@ -26,7 +26,7 @@ function badge({ kind, id }: Lane, isClient: boolean) {
 }
 
 interface StepLanesProps {
-  lanes: readonly Lane[];
+  lanes: readonly StoryLane[];
   step: StoryStep;
   index: number;
 }

@@ -2,7 +2,7 @@
 import { codeName } from '../../../../lab/handlers/values.ts';
 import type { HandlerStory, StoryRow, StoryStep } from '../../../../lab/model/handler-findings.ts';
 
-export interface Lane {
+export interface StoryLane {
   kind: 'request' | 'job' | 'component';
   /** The label of a request or a job, or the ID of a component. */
   id: string;
@@ -13,19 +13,19 @@ export interface Lane {
 }
 
 /** The requests and jobs, and then the components in the order of their first step. */
-export function lanesOf({ requests, steps }: HandlerStory): Lane[] {
-  const span = (isOwn: (step: StoryStep) => boolean): Pick<Lane, 'first' | 'last'> => ({
+export function lanesOf({ requests, steps }: HandlerStory): StoryLane[] {
+  const span = (isOwn: (step: StoryStep) => boolean): Pick<StoryLane, 'first' | 'last'> => ({
     first: steps.findIndex(isOwn),
     last: steps.findLastIndex(isOwn),
   });
-  const callers = requests.map(({ label, name, isJob }): Lane => ({
+  const callers = requests.map(({ label, name, isJob }): StoryLane => ({
     kind: isJob ? 'job' : 'request',
     id: label,
     name,
     ...span(({ request }) => request === label),
   }));
   const components = new Set(steps.flatMap(({ component }) => component ?? []));
-  const callees = [...components].map((id): Lane => ({
+  const callees = [...components].map((id): StoryLane => ({
     kind: 'component',
     id,
     name: codeName(id),
@@ -35,7 +35,7 @@ export function lanesOf({ requests, steps }: HandlerStory): Lane[] {
 }
 
 /** The indexes of the lanes of a step's request and component. */
-export function endsOf(lanes: readonly Lane[], step: StoryStep): { from?: number; to?: number } {
+export function endsOf(lanes: readonly StoryLane[], step: StoryStep): { from?: number; to?: number } {
   const from = lanes.findIndex(({ kind, id }) => kind !== 'component' && id === step.request);
   const to = lanes.findIndex(({ kind, id }) => kind === 'component' && id === step.component);
   return { ...(from >= 0 && { from }), ...(to >= 0 && { to }) };
