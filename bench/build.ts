@@ -72,7 +72,7 @@ async function createSmallCourse(): Promise<string> {
 function commandIn(folder: string, name: string) {
   const program = join(folder === smallCourse ? root : folder, 'bin/lockstep.mjs');
   const env = { ...process.env, NODE_COMPILE_CACHE: join(folder, compileCache), NO_COLOR: '1' };
-  return { args: [program, name, '--course', folder, '--outDir', outDir], options: { cwd: folder, env } };
+  return { args: [program, name, '--course', folder, '--out', outDir], options: { cwd: folder, env } };
 }
 
 function timeColdBuild(folder: string): Timing {

@@ -1,5 +1,5 @@
 /**
- * Compares the cost per submission of `npm run kata -- grade` and `vitest run`, then grades a synthetic class
+ * Compares the cost per submission of `npm run grade` and `vitest run`, then grades a synthetic class
  * of solutions, starters, impostors and infinite loops. Both run one process per core. Compare the total CPU
  * time, which is more reliable than wall-clock time on a shared machine. Vitest cannot stop a loop, so the
  * comparison excludes those.
@@ -61,7 +61,7 @@ export default async function benchGrade(count = 1_000): Promise<Row[]> {
     return [
       { what: 'vitest run', ...vitestCost },
       {
-        what: 'kata -- grade',
+        what: 'grade',
         ...graderCost,
         'times cheaper': Number((vitestCost[cpuColumn] / graderCost[cpuColumn]).toFixed(1)),
       },

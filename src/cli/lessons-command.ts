@@ -12,7 +12,7 @@ import { readLessons } from '../loaders/lessons/lesson-files.ts';
 import { checkQuotedNumbers } from '../loaders/lessons/quoted-numbers.ts';
 import { displayPath } from '../loaders/problems.ts';
 
-/** `lessons report`. Resolves to whether a lesson covers every required section. */
+/** `lesson report`. Resolves to whether a lesson covers every required section. */
 export async function reportCommand(json: boolean): Promise<boolean> {
   const parts = await readPlan();
   const result = buildCourseReport(parts, orderLessons(parts, await readLessons()), await readOutline());
@@ -20,14 +20,14 @@ export async function reportCommand(json: boolean): Promise<boolean> {
   return result.ok;
 }
 
-/** `lessons numbers`. Resolves to whether the lab reproduces every number that lessons quote from it. */
+/** `lesson numbers`. Resolves to whether the lab reproduces every number that lessons quote from it. */
 export async function numbersCommand(json: boolean): Promise<boolean> {
   const quoted = checkQuotedNumbers(await readLessons(), await readDesigns());
   console.log(json ? JSON.stringify(quoted, null, 2) : formatQuotedNumbers(quoted));
   return quoted.every(({ problem }) => problem === undefined);
 }
 
-/** `lessons index`: writes `content/documents.runs`. It holds only hashes, so the documents stay out of the repository. */
+/** `lesson index`: writes `content/documents.runs`. It holds only hashes, so the documents stay out of the repository. */
 export async function indexCommand(files: readonly string[]): Promise<string> {
   const index = indexRuns(await Promise.all(files.map(async (file) => (await readSourceFile(file)) ?? '')));
   const path = join(contentDir, 'documents.runs');

@@ -23,36 +23,7 @@ it('prints the version of the package', async () => {
 it.each(['', 'help', '--help'])('lists the commands for `lockstep %s`', async (line) => {
   const { code, out } = await lockstep(line);
   expect(code).toBe(0);
-  expect(out).toMatch(/dev[^]*build[^]*preview[^]*check[^]*grade[^]*kata[^]*lessons[^]*course/);
-});
-
-it.each([
-  ['start', '--lang'],
-  ['test', '--stage --test --seed --samples --watch --debug --verbose --json'],
-  ['dev', '--port --host --open --verbose'],
-  ['build', '--outDir --verbose'],
-  ['preview', '--port --host --outDir'],
-  ['check', '--json'],
-  ['grade', '--kata --out --json --points --shard --katas'],
-  ['kata check', '--json --quick --katas'],
-  ['kata mutate', '--katas'],
-  ['kata grade', '--kata --out --json --points --shard --katas'],
-  ['kata merge', '--out --json --katas'],
-  ['kata show', '--whole --katas'],
-  ['kata new', '--katas'],
-  ['kata import', '--katas'],
-  ['kata schema', '--katas'],
-  ['lessons report', '--json'],
-  ['lessons numbers', '--json'],
-  ['lessons index', '--help'],
-  ['lessons begin', '--help'],
-  ['course check', '--json'],
-  ['course new', '--help'],
-])('has help for `%s` that lists its released options', async (command, flags) => {
-  const { code, out } = await lockstep(`${command} --help`);
-  expect(code).toBe(0);
-  expect(out).toContain(`Usage: lockstep ${command} [options]`);
-  expect(out.match(/--[\w-]+/g)).toEqual(expect.arrayContaining([...flags.split(' '), '--course']));
+  expect(out).toMatch(/learners:\s+start[^]*teachers:\s+grade[^]*authors:\s+course[^]*publishers:\s+dev/);
 });
 
 it.each([

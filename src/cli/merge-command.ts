@@ -22,7 +22,7 @@ import type { CommandOptions } from './command-options.ts';
 import { readSeparator } from './result-options.ts';
 
 /**
- * `kata merge`: combines the results of `grade --shard` in or below `folders`, and writes the reports for the
+ * `merge`: combines the results of `grade --shard` in or below `folders`, and writes the reports for the
  * whole class into `--out`. It runs no submission. Resolves to whether every shard is present.
  */
 export async function mergeCommand(

@@ -51,7 +51,7 @@ test('a new course tests its lessons, katas and challenges, and has a lock file 
   await newCourse(dir, pack);
   expect(JSON.parse(await readFile(join(dir, 'package.json'), 'utf8'))).toMatchObject({
     dependencies: { lockstep: packed },
-    scripts: { test: 'lockstep check && lockstep kata check && lockstep challenge check' },
+    scripts: { test: 'lockstep course check && lockstep kata check && lockstep challenge check' },
   });
   expect(existsSync(join(dir, 'package-lock.json'))).toBe(true);
 });

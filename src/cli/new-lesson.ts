@@ -10,7 +10,7 @@ import { plannedLessonSchema, type Part, type PlannedLesson } from '../domain/co
 import { writeIfMissing } from './scaffold.ts';
 
 /**
- * `lessons begin`: creates a lesson's file under `dir`, moves its entry in the plan into the front matter,
+ * `lesson new`: creates a lesson's file under `dir`, moves its entry in the plan into the front matter,
  * and leaves the slug in the plan. An unplanned lesson is appended to its part. An existing file is not
  * overwritten. Returns the next step. Throws a `CourseError` if the lesson is already written or its part is
  * unknown.

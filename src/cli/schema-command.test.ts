@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { katasDir } from '../loaders/katas/katas.ts';
 import { schemaFiles } from './schema-command.ts';
 
-it('katas/ has current JSON Schemas: if not, run `npm run kata -- schema`', async () => {
+it('katas/ has current JSON Schemas: if not, run `npm run course -- schema`', async () => {
   const files = Object.entries(await schemaFiles(katasDir));
   expect(files).toHaveLength(6);
   for (const [name, text] of files) expect(await readFile(join(katasDir, name), 'utf8')).toBe(text);

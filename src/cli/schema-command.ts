@@ -27,7 +27,7 @@ export async function schemaFiles(katas: string): Promise<Record<string, string>
   return Object.fromEntries(await Promise.all(files));
 }
 
-/** `kata schema`: writes the JSON Schemas and returns a status line for each. */
+/** `course schema`: writes the JSON Schemas and returns a status line for each. */
 export async function writeSchemas(katas: string): Promise<string> {
   const lines: string[] = [];
   for (const [name, text] of Object.entries(await schemaFiles(katas))) {

@@ -7,7 +7,7 @@ import { runBuildProcess } from './site/build-process.ts';
 import { updateSite } from './site/update-site.ts';
 
 interface BuildOptions {
-  outDir?: string;
+  out?: string;
   site?: string;
   base?: string;
   mode?: string;
@@ -20,18 +20,23 @@ interface BuildOptions {
 const astroProgram = join(packageFolder('astro'), 'bin/astro.mjs');
 
 /**
- * Runs Astro's `dev`, `build` or `preview` on the course. `options` are those that `commands.ts` declares, by Astro's
- * names. A server ends the process itself, with its own exit code.
+ * Runs Astro's `dev`, `build` or `preview` on the course. `options` are those that the command declares, by Astro's
+ * names except for `out`. A server ends the process itself, with its own exit code.
  */
-export async function runAstro(command: string, args: readonly string[], options: object): Promise<boolean> {
+export async function runAstro(
+  command: string,
+  args: readonly string[],
+  options: BuildOptions,
+): Promise<boolean> {
   // No telemetry, and no notices of Astro versions that an author cannot install: Lockstep pins it.
   Object.assign(process.env, { ASTRO_TELEMETRY_DISABLED: '1', ASTRO_DISABLE_UPDATE_CHECK: 'true' });
   process.chdir(courseRoot); // Astro builds beside `dist/` only if that is below the working directory.
   await linkPackages();
   const configFile = command === 'preview' ? 'src/integrations/server-config.mjs' : 'astro.config.mjs';
   const config = relative(courseRoot, join(root, configFile));
-  const flags = Object.entries<unknown>({ ...options, root: courseRoot, config })
-    .filter(([name]) => name !== 'course')
+  const { out, ...astroOptions } = options;
+  const flags = Object.entries<unknown>({ ...astroOptions, outDir: out, root: courseRoot, config })
+    .filter(([name, value]) => name !== 'course' && value !== undefined)
     .map(([name, value]) => (value === true ? `--${name}` : `--${name}=${String(value)}`));
   const astroArgs = [command, ...args, ...flags];
   if (command === 'build') return buildIfChanged(astroArgs, options);
@@ -42,13 +47,13 @@ export async function runAstro(command: string, args: readonly string[], options
 }
 
 function buildIfChanged(astroArgs: readonly string[], options: BuildOptions): Promise<boolean> {
-  const { outDir = 'dist', site, base, mode, devOutput, force = false, silent, json } = options;
+  const { out = 'dist', site, base, mode, devOutput, force = false, silent, json } = options;
   // The build's process starts in the course, where a relative path would name another folder.
   process.env['LOCKSTEP_COURSE'] = courseRoot;
   const request: BuildRequest = {
     lockstep: root,
     course: courseRoot,
-    outDir: resolve(courseRoot, outDir),
+    outDir: resolve(courseRoot, out),
     options: { site, base, mode, devOutput },
     env: process.env,
   };

@@ -22,7 +22,7 @@ import { readSeparator } from './result-options.ts';
 
 const noShards = { count: 0, batch: '' };
 
-/** `kata withdraw`: takes the attempts from `paths` out of `--out`, and writes its reports again. It runs no submission. */
+/** `withdraw`: takes the attempts from `paths` out of `--out`, and writes its reports again. It runs no submission. */
 export async function withdrawCommand(
   folder: string,
   paths: readonly string[],

@@ -9,12 +9,27 @@ export interface OptionSpec {
   flags: string;
   description: string;
   required?: boolean;
+  /** Former spellings of the flag, which the help does not list. */
+  aliases?: string[];
 }
 
-export const option = (flags: string, description: string): OptionSpec => ({ flags, description });
+export const option = (flags: string, description: string, aliases?: string[]): OptionSpec => ({
+  flags,
+  description,
+  aliases,
+});
 
-export interface CommandSpec<Options> {
+/** What the help and the guide say about a command or a group. */
+interface CommandHelp {
+  /** The heading under which it is listed. */
+  heading?: string;
+  /** One line, for lists of commands. */
   description: string;
+  /** Whole sentences, which follow the description in the command's own help. */
+  details?: string;
+}
+
+export interface CommandSpec<Options> extends CommandHelp {
   /** In Commander's notation: `<required> [optional] <several...>`. */
   arguments?: string;
   options?: OptionSpec[];
@@ -22,8 +37,7 @@ export interface CommandSpec<Options> {
   run(args: string[], options: Options): Promise<boolean | string>;
 }
 
-interface CommandGroup<Options> {
-  description: string;
+interface CommandGroup<Options> extends CommandHelp {
   /** Options that apply to every command of the group. */
   options?: OptionSpec[];
   commands: CommandTable<Options>;
@@ -37,15 +51,46 @@ export function addCommands<Options extends { json?: boolean }>(
 ): void {
   parent.showHelpAfterError().exitOverride();
   parent.hook('preSubcommand', (_, command) => warnAboutLostOptions(command));
+  for (const [name, spec] of Object.entries(table)) defineCommand(parent.command(name), spec);
+}
+
+/** Adds commands that the help does not list. A group that `parent` already has is extended. */
+export function addAliases<Options extends { json?: boolean }>(
+  parent: Command,
+  table: CommandTable<Options>,
+): void {
   for (const [name, spec] of Object.entries(table)) {
-    const command = parent.command(name).description(spec.description);
-    for (const { flags, description, required = false } of spec.options ?? []) {
-      command.addOption(new Option(flags, description).makeOptionMandatory(required));
-    }
-    if ('commands' in spec) addCommands(command, spec.commands);
-    else {
-      if (spec.arguments !== undefined) command.arguments(spec.arguments);
-      command.action(() => run(spec, command.args, command.optsWithGlobals() as Options));
+    const group = parent.commands.find((command) => command.name() === name);
+    if (group && 'commands' in spec) addAliases(group, spec.commands);
+    else defineCommand(parent.command(name, { hidden: true }), spec);
+  }
+}
+
+function defineCommand<Options extends { json?: boolean }>(
+  command: Command,
+  spec: CommandSpec<Options> | CommandGroup<Options>,
+): void {
+  const { heading, description, details, options = [] } = spec;
+  command.summary(description);
+  command.description(details ? `${description}\n\n${details}` : description);
+  if (heading) command.helpGroup(`${heading}:`);
+  addOptions(command, options);
+  if ('commands' in spec) addCommands(command, spec.commands);
+  else {
+    if (spec.arguments !== undefined) command.arguments(spec.arguments);
+    command.action(() => run(spec, command.args, command.optsWithGlobals() as Options));
+  }
+}
+
+export function addOptions(command: Command, options: readonly OptionSpec[]): void {
+  for (const { flags, description, required = false, aliases = [] } of options) {
+    const listed = new Option(flags, description).makeOptionMandatory(required);
+    command.addOption(listed);
+    for (const flag of aliases) {
+      const alias = new Option(flags.replace(/^.*--[\w-]+/, flag)).hideHelp();
+      // Commander stores the value under this name, so a command sees only the listed spelling.
+      alias.attributeName = () => listed.attributeName();
+      command.addOption(alias);
     }
   }
 }

@@ -12,6 +12,8 @@ export const folderCommands = (
 ): Record<string, CommandSpec<LocalOptions>> => ({
   test: {
     description: 'grade a kata’s folder with the hidden tests',
+    details:
+      'Writes the results, their replays and your files to `lockstep-report.json`. A failure ends with the options that run only that test.',
     arguments: '[folder]',
     options: [
       option('--stage <stage>', 'run only this stage: its number or ID'),
@@ -38,6 +40,8 @@ export const folderCommands = (
   },
   run: {
     description: 'run your solution outside the simulator, as a local cluster or server',
+    details:
+      'Each node of a cluster is a process, with real timers, TCP connections and a file in `.lockstep/data/`. Ctrl+C stops everything.',
     arguments: '[folder]',
     options: [
       option('--port <number>', 'the port for HTTP requests; 0 chooses a free one (default: 4000)'),

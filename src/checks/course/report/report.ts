@@ -16,7 +16,7 @@ interface Coverage {
 export type LessonRow = LessonMetrics & { id: string; written: boolean; minutes: number; covers: number };
 type PartRow = Coverage & { id: string; lessons: number; lessonsWritten: number; words: number };
 
-/** `lessons report --json` prints these fields. */
+/** `lesson report --json` prints these fields. */
 export interface CourseReport {
   ok: boolean;
   total: Coverage & { lessons: number; lessonsWritten: number } & Record<Metric, number>;

@@ -1,0 +1,196 @@
+import { option } from '../../local/command-line.ts';
+import { katasFolder, katasOption, type CliCommands } from './shared.ts';
+
+const jsonOption = option('--json', 'print one JSON document and nothing else');
+
+const courseCommands = {
+  new: {
+    description: 'create a small, complete course to start from',
+    details: 'The course has two lessons, a kata and the npm scripts that run these commands.',
+    arguments: '<folder>',
+    run: async ([folder = '']) => (await import('../new-course.ts')).newCourse(folder),
+  },
+  check: {
+    description: 'find mistakes in the course without building it',
+    details:
+      'Finds unknown names and broken links, runs the lessons’ programs, goals and SQL, and names the lessons that give an open assignment away. To verify exercises, use `kata check` and `challenge check`.',
+    options: [jsonOption],
+    run: async (_, { json = false }) => (await import('../course-command.ts')).checkCourseCommand(json),
+  },
+  list: {
+    description: 'print the names of the built-in lessons, katas, challenges, parts and tracks',
+    run: async () => (await import('../include-commands.ts')).listCommand(),
+  },
+  add: {
+    description: 'include built-in material by name, or assign any exercise, also your own',
+    details:
+      'Adds the names, such as `katas/lru-cache`, to `content/include.yaml`. Included material is updated when you upgrade Lockstep.',
+    arguments: '<name...>',
+    options: [
+      option(
+        '--assignment <state>',
+        'assign the exercises: open withholds their solutions, released shows them',
+      ),
+      option(
+        '--scoring <scoring>',
+        'with --assignment: all-or-nothing, or the weights core:edge, such as 1:0',
+      ),
+    ],
+    run: async (names, { assignment, scoring }) =>
+      (await import('../include-commands.ts')).addCommand(names, assignment, scoring),
+  },
+  copy: {
+    description: 'copy a built-in lesson, kata or challenge into the course, to edit it',
+    details: 'The copy replaces the built-in version, and an upgrade of Lockstep does not change it.',
+    arguments: '<name...>',
+    run: async (names) => (await import('../include-commands.ts')).copyCommand(names),
+  },
+  schema: {
+    description: 'write the JSON Schemas that editors use for the course’s files',
+    details:
+      'The schemas are written to `katas/`. They provide completion in `kata.json`, `site.json` and other files.',
+    options: [katasOption],
+    run: async (_, options) =>
+      (await import('../schema-command.ts')).writeSchemas(await katasFolder(options)),
+  },
+} satisfies CliCommands;
+
+const lessonCommands = {
+  new: {
+    description: 'create the file of a lesson, with its front matter',
+    details: 'Writes `content/lessons/<part>/<lesson>.mdx`. The part must exist in `content/course.json`.',
+    arguments: '<part/lesson>',
+    run: async ([id = '']) => (await import('../new-lesson.ts')).newLesson(id),
+  },
+  report: {
+    description: 'report what is planned and written: sections, words, snippets, quizzes and widgets',
+    details: 'Fails if a required section of `outline.json` is not assigned to any lesson.',
+    options: [jsonOption],
+    run: async (_, { json = false }) => (await import('../lessons-command.ts')).reportCommand(json),
+  },
+  numbers: {
+    description: 'check the numbers that lessons quote from the lab against the simulation',
+    options: [jsonOption],
+    run: async (_, { json = false }) => (await import('../lessons-command.ts')).numbersCommand(json),
+  },
+  index: {
+    description: 'index source documents, so that tests can find passages that lessons copy from them',
+    details:
+      'Writes `content/documents.runs`. That file has only hashes, so the documents stay out of the repository.',
+    arguments: '<file...>',
+    run: async (files) => (await import('../lessons-command.ts')).indexCommand(files),
+  },
+} satisfies CliCommands;
+
+const kataCommands = {
+  new: {
+    description: 'create the smallest kata that passes `kata check`',
+    arguments: '<slug>',
+    run: async ([slug = ''], options) =>
+      (await import('../new-kata.ts')).newKata(await katasFolder(options), slug),
+  },
+  check: {
+    description: 'verify katas against their starter, solution and impostors (default: your own katas)',
+    details:
+      'The starter must fail, the solution must pass, and each impostor (a known-wrong solution) must be caught by the test that it names.',
+    arguments: '[slug...]',
+    options: [
+      option('--quick', 'run each impostor only against the test that it names'),
+      option('--smoke', 'only check that the solution passes and the starter fails'),
+      jsonOption,
+    ],
+    run: async (slugs, options) =>
+      (await import('../check-command.ts')).checkCommand(await katasFolder(options), slugs, options),
+  },
+  show: {
+    description: 'list the impostors of a kata, or show how one differs from the solution',
+    arguments: '<slug> [impostor]',
+    options: [option('--whole', 'print all of the impostor’s code instead of a diff')],
+    run: async ([slug = '', impostor], options) =>
+      (await import('../show-command.ts')).showImpostors(
+        await katasFolder(options),
+        slug,
+        impostor,
+        options.whole,
+      ),
+  },
+  mutate: {
+    description: 'measure the mutation score of the hidden suites (default: your own katas)',
+    details:
+      'Runs the hidden suites against small, automatic changes of the solution, and writes the results to the kata’s `mutation.json`. Once that file exists, `kata check` requires it to be current, with a score of at least 90 %.',
+    arguments: '[slug...]',
+    run: async (slugs, options) =>
+      (await import('../mutate-command.ts')).mutateCommand(await katasFolder(options), slugs),
+  },
+  import: {
+    description: 'create draft katas from an exercise with Vitest or Jest tests, or from a folder of them',
+    details:
+      'Reads the tests, the files that they import, and the instructions in `.docs/` or `README.md`. Exercism’s layout is supported. For a draft, `kata check` reports missing stories and impostors as warnings.',
+    arguments: '<folder>',
+    run: async ([folder = ''], options) =>
+      (await import('../import/import-command.ts')).importCommand(await katasFolder(options), folder),
+  },
+} satisfies CliCommands;
+
+const challengeCommands = {
+  new: {
+    description: 'create a small, complete challenge to start from',
+    arguments: '<slug>',
+    options: [
+      option('--handlers', 'a challenge in which the learner also writes tables and handlers'),
+      option('--review', 'a pull request that the learner breaks and then fixes'),
+      option('--incident', 'a failure that the learner diagnoses and then repairs'),
+    ],
+    run: async ([slug = ''], options) =>
+      (await import('../challenge/new-challenge.ts')).newChallenge(slug, options),
+  },
+  check: {
+    description: 'verify challenges against their start, references and impostors (default: your own)',
+    details:
+      'The starting design must fail, each reference must pass, and each impostor (a known-wrong design) must be caught by the scenario that it names. Runs are cached. A warning is marked `!`.',
+    arguments: '[slug...]',
+    options: [
+      option(
+        '--quick',
+        'run the references on one seed, and skip mutants, tricks, cheaper designs and the impostors’ normal load',
+      ),
+      option('--skip-mutants', 'try no mutants of the references, which take minutes'),
+      option('--strict', 'treat warnings as failures'),
+      jsonOption,
+    ],
+    run: async (slugs, options) =>
+      (await import('../challenge/check-command.ts')).checkCommand(slugs, options),
+  },
+  judge: {
+    description: 'print the verdict on a design: `start`, a reference, an impostor, a mutant or a JSON file',
+    details:
+      'The default design is `start`. For a challenge with handlers, a failure comes with the steps that led to it.',
+    arguments: '<slug> [design]',
+    options: [
+      option('--scenario <id>', 'run only this scenario; `normal` is the normal load'),
+      option('--seed <number>', 'the seed (default: 1, which submissions use)'),
+      jsonOption,
+    ],
+    run: async ([slug = '', design = 'start'], options) =>
+      (await import('../challenge/judge-command.ts')).judgeCommand(slug, design, options),
+  },
+  search: {
+    description: 'search for the cheapest design that passes, from the references or from the given design',
+    details:
+      'Use it to see whether a learner could pass with a much cheaper design than yours. It does not apply to challenges with handlers.',
+    arguments: '<slug> [design]',
+    options: [option('--runs <number>', 'the maximum number of simulations (default: 100)'), jsonOption],
+    run: async ([slug = '', design], options) =>
+      (await import('../challenge/search-command.ts')).searchCommand(slug, design, options),
+  },
+} satisfies CliCommands;
+
+export const authorCommands = {
+  course: {
+    description: 'create or check a course, include built-in material and assign exercises',
+    commands: courseCommands,
+  },
+  lesson: { description: 'create lessons and report on them', commands: lessonCommands },
+  kata: { description: 'create and verify katas', options: [katasOption], commands: kataCommands },
+  challenge: { description: 'create and verify design challenges', commands: challengeCommands },
+} satisfies CliCommands;
