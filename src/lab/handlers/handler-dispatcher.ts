@@ -69,7 +69,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
     };
   }
 
-  setTimer(ms: number, run: () => void): void {
+  setTimer(ms: number, run: () => void, call?: { origin: Origin; task: Task }): void {
     const { events, requests, components, operations } = this.#sim;
     const timer = requests.allocate(
       components[0] as ComponentState,
@@ -77,7 +77,8 @@ export class HandlerDispatcher extends Dispatcher implements Network {
       events.now,
     );
     timer.state = thinking;
-    timer.body = { run, wait: this.waits.begin('timer') };
+    const wait = this.waits.begin(call ? 'call' : 'timer', call?.origin.timing, call?.task.site);
+    timer.body = { run, wait };
     events.schedule(events.now + ms, timer.id);
   }
 

@@ -61,6 +61,7 @@ export interface ManualRun {
   sim: EngineRun['sim'];
   users: Users;
   deployment: Deployment;
+  waits: HandlerDispatcher['waits'];
   /** Resolves to the mistake that has ended the run, if one has. */
   runUntil: (isDone: () => boolean) => Promise<Stop | undefined>;
 }
@@ -201,8 +202,9 @@ export class HandlerRun {
       for await (const _ of this.#loop(step, () => 0));
       return this.#stop;
     };
-    const { sim } = this.#run;
-    return { state: this.#state, sim, users: this.#users, deployment: this.#deployment, runUntil };
+    const { sim, dispatcher } = this.#run;
+    const { waits } = dispatcher;
+    return { state: this.#state, sim, waits, users: this.#users, deployment: this.#deployment, runUntil };
   }
 
   result(): Measurement {

@@ -85,5 +85,6 @@ export interface Network {
   send(origin: Origin, task: Task, done: Done): void;
   /** Puts a message into its queue, on behalf of that queue. */
   deliver(task: HandlerTask): void;
-  setTimer(ms: number, run: () => void): void;
+  /** With `call`, the time counts as that of a call which never reaches the engine. */
+  setTimer(ms: number, run: () => void, call?: { origin: Origin; task: Task }): void;
 }

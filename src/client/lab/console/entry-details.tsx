@@ -1,18 +1,20 @@
 import { useRef, useState } from 'preact/hooks';
 import { Button } from '../../../figures/parts/button.tsx';
 import type { CallFault, ActionOutcome } from '../../../lab/handlers/console/actions.ts';
-import { formatDuration } from '../../../lab/model/format.ts';
+import type { Design } from '../../../lab/model/design.ts';
+import { displayName, formatDuration } from '../../../lab/model/format.ts';
 import type { HandlerStory } from '../../../lab/model/handler-findings.ts';
 import { InlineCode } from '../../ui/inline-code.tsx';
 import { message } from '../handlers/findings.tsx';
+import { RequestTimeView } from '../handlers/request-time.tsx';
 import { StepInto } from '../handlers/stepping/step-into.tsx';
 import { StoryPicture } from '../handlers/story/story-picture.tsx';
 
 interface EntryDetailsProps {
   outcome: ActionOutcome | undefined;
   fault: CallFault | undefined;
-  /** The name of a component in the diagram. */
-  nameOf: (id: string) => string;
+  /** Undefined if it breaks the rules. */
+  design: Design | undefined;
   onFault: (fault: CallFault | undefined) => void;
   onRemove: () => void;
 }
@@ -21,7 +23,7 @@ interface EntryDetailsProps {
 export const maxSummaryLength = 60;
 
 /** What one request or one advance of the clock has done. */
-export function EntryDetails({ outcome, fault, nameOf, onFault, onRemove }: EntryDetailsProps) {
+export function EntryDetails({ outcome, fault, design, onFault, onRemove }: EntryDetailsProps) {
   const { problem, response, story, notes = [], faults = [] } = outcome ?? {};
   const output = response?.output ?? '';
   const hasSteps = story !== undefined && story.steps.length > 0;
@@ -37,10 +39,17 @@ export function EntryDetails({ outcome, fault, nameOf, onFault, onRemove }: Entr
         <FaultSelect faults={faults} chosen={fault} onChange={onFault} />
         <Button onPress={onRemove}>Remove</Button>
       </div>
-      {response && (
+      {design && response && (
         <p class="try-note">
-          {response.path.map(nameOf).join(' → ')} · {formatDuration(response.ms)}
+          {response.path.map((id) => displayName(design, id)).join(' → ')} · {formatDuration(response.ms)}
         </p>
+      )}
+      {design && response?.time && response.time.ms > 0 && (
+        <RequestTimeView
+          design={design}
+          title={response.ok ? 'This request was slower than the p99 objective.' : 'This request failed.'}
+          time={response.time}
+        />
       )}
       {notes.length > 0 && (
         <p class="try-note">

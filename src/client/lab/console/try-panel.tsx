@@ -6,7 +6,6 @@ import { normalScenario, scenarioRun } from '../../../lab/challenge/judge.ts';
 import type { Challenge, Parts } from '../../../lab/challenge/schema.ts';
 import { maxActions, type Action, type CallFault } from '../../../lab/handlers/console/actions.ts';
 import { formatClock } from '../../../lab/handlers/console/clock.ts';
-import { displayName } from '../../../lab/model/format.ts';
 import { sheetOf, sizeProblem } from '../challenge/challenge-sheet.ts';
 import { message } from '../handlers/findings.tsx';
 import { ShownRecipe } from '../handlers/shown-run.ts';
@@ -151,7 +150,7 @@ export function TryPanel({ challenge, parts, handlers, isActive }: TryPanelProps
                 <EntryDetails
                   outcome={outcomeOf(entry)}
                   fault={entry.fault}
-                  nameOf={(id) => (run ? displayName(run.design, id) : id)}
+                  design={run?.design}
                   onFault={(fault) => setFault(entry, fault)}
                   onRemove={() => remove(entry)}
                 />

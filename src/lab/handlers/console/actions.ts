@@ -1,6 +1,7 @@
 /** What a learner does in the tab _Try_, and what comes of it. All of it is plain JSON. */
 import type { RunConfig } from '../../engine/measure.ts';
 import type { HandlerStory, StepTarget } from '../../model/handler-findings.ts';
+import type { RequestTime } from '../../model/request-time.ts';
 import type { InputType } from './input-type.ts';
 
 /** Every action replays those before it, so their number is limited. */
@@ -37,6 +38,8 @@ export interface ClientResponse {
   ms: number;
   /** The IDs of the components from the clients to the one that answered. */
   path: string[];
+  /** Set if it failed, or took longer than the p99 latency that its operation may have. */
+  time?: RequestTime | undefined;
 }
 
 export interface ActionOutcome {

@@ -4,9 +4,11 @@ import { truncate } from '../../../domain/text.ts';
 import { free, thinking, zombie } from '../../engine/core/request.ts';
 import type { CallState, ComponentState } from '../../engine/core/state.ts';
 import type { RunConfig } from '../../engine/measure.ts';
+import type { RequestTime } from '../../model/request-time.ts';
 import { tellStop, type Stop } from '../findings.ts';
 import { HandlerRun, type Code, type ManualRun } from '../handler-run.ts';
 import type { Invocation } from '../invocation.ts';
+import { measureRequest } from '../latency/measure-request.ts';
 import { Injector } from '../search/injector.ts';
 import { formatStoryTime } from '../story/readable.ts';
 import type { Trail } from '../trail.ts';
@@ -39,6 +41,7 @@ interface Progress {
 
 export class ManualSystem {
   readonly #run: ManualRun;
+  readonly #objective: RunConfig['design']['objective'];
   readonly #injector: Injector;
   readonly #contents = new ContentsRecorder();
   readonly #results = new Map<string, unknown>();
@@ -58,6 +61,7 @@ export class ManualSystem {
     injector.arm();
     const run = new HandlerRun(config, { ...code, workload }, new WorkMeter(Infinity), { injector });
     this.#injector = injector;
+    this.#objective = config.design.objective;
     this.#run = run.startManually((everyMs) => this.#tickDelay(everyMs));
     this.#progress = this.#begin({ advanceMs: 0 });
     this.#run.deployment.onInvoke = (invocation) => {
@@ -118,6 +122,7 @@ export class ManualSystem {
   async #send(action: SendAction): Promise<Partial<ActionOutcome>> {
     const { components } = this.#run.state;
     for (const connection of components.flatMap(({ calls }) => calls)) connection.arrivals = 0;
+    this.#run.waits.lastAnswered = undefined;
     let trail: Trail;
     try {
       trail = this.#start(action);
@@ -140,8 +145,18 @@ export class ManualSystem {
       output: output === undefined ? undefined : truncate(formatIndented(output), maxOutputLength),
       ms: answeredAt - sentAt,
       path: components.filter(({ isClient }) => isClient).flatMap(pathFrom),
+      time: this.#timeOf(trail, action.operation),
     };
     return { response };
+  }
+
+  /** Where the time of the latest request went, if it failed or was slow. */
+  #timeOf({ ok, sentAt, answeredAt }: Trail, operation: string): RequestTime | undefined {
+    const { sim, waits } = this.#run;
+    const sent = sim.operations.find(({ traffic }) => codeName(traffic.name ?? '') === operation);
+    const maxMs = sent?.traffic.objective.p99Ms ?? this.#objective.p99Ms;
+    if (ok && answeredAt - sentAt <= maxMs) return undefined;
+    return waits.lastAnswered && measureRequest(waits.lastAnswered, sim.components);
   }
 
   /** Throws if the input or the diagram does not allow the request. */

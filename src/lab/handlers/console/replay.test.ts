@@ -54,6 +54,24 @@ test('a call fails before it applies, or loses its response, and the next reques
   ]);
 });
 
+test('a slow or failed request shows where its time went, and a quick one does not', async () => {
+  const handlers: Setup['handlers'] = ({ setTimeout }) => ({
+    async read({ ms }, { db }) {
+      await db.notes.get({ id: 'a' });
+      await new Promise((resolve) => setTimeout(resolve, ms));
+    },
+  });
+  const fault = { kind: 'error', handler: 'read', call: 'db.notes.get', occurrence: 1 } as const;
+  const actions = [send('read', { ms: 10 }), send('read', { ms: 1_200 }), { ...send('read'), fault }];
+  const { outcomes } = await replay({ db: withNotes }, handlers, actions);
+  const [quick, slow, failed] = outcomes.map(({ response }) => response);
+  expect(quick).toMatchObject({ ok: true, time: undefined });
+  expect(slow?.time?.ms).toBeCloseTo(slow?.ms ?? NaN);
+  expect(slow?.time?.parts.find(({ ms }) => ms > 900)?.spans).toMatchObject([{ activity: 'timer' }]);
+  expect(failed?.time?.ms).toBeCloseTo(failed?.ms ?? NaN);
+  expect(failed?.time?.parts.find(({ call }) => call === fault.call)?.ms).toBeCloseTo(1);
+});
+
 test('a transaction whose response is lost has committed', async () => {
   const handlers: Setup['handlers'] = () => ({
     write: (_, { db }) =>

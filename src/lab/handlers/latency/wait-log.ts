@@ -44,6 +44,8 @@ export interface RequestTiming {
 export class WaitLog {
   /** The requests that have failed or were slow, each with the totals that count it. */
   readonly missed = new Map<Trail, RequestTiming & { totals: TraceTotals }>();
+  /** The request that was answered last. */
+  lastAnswered: RequestTiming | undefined;
   readonly #inFlight = new Map<Trail | undefined, RequestTiming>();
   readonly #clock: { readonly now: number };
   #latest: Wait | undefined;
@@ -60,6 +62,7 @@ export class WaitLog {
   endRequest(trail: Trail, totals: TraceTotals | undefined): void {
     const timing = this.#inFlight.get(trail);
     this.#inFlight.delete(trail);
+    this.lastAnswered = timing;
     if (timing && totals) this.missed.set(trail, { ...timing, totals });
   }
 

@@ -29,6 +29,7 @@ export interface SentCall extends CallFacts {
 interface Intercepted {
   invocation: Invocation;
   step: TrailStep;
+  task: Task;
   to: ComponentState;
   send: (done: Done) => void;
   answer: Done;
@@ -117,7 +118,7 @@ export class Injector implements FaultInjector {
       sent.isDetached = invocation.hasEnded;
       done(outcome);
     };
-    const call = { invocation, step, to, send, answer };
+    const call = { invocation, step, task, to, send, answer };
     if (this.#outage?.of === to && run.now() < this.#outage.until)
       return this.#failSoon(call, `fails, because ${to.id} is still unreachable`);
     this.calls.push(sent);
@@ -213,7 +214,8 @@ export class Injector implements FaultInjector {
   }
 
   #failSoon(call: Intercepted, note: string): void {
-    call.invocation.run.network.setTimer(noticeMs, () => this.#fail(call, note));
+    const { run, origin } = call.invocation;
+    run.network.setTimer(noticeMs, () => this.#fail(call, note), { origin, task: call.task });
   }
 
   /** The handler never sees the response. */
