@@ -26,7 +26,17 @@ it('does not blame the handlers for a run that was stopped', async () => {
   expect(outcome).toMatchObject({ isFault: true });
 });
 
+const overloaded = { gives: { part: 'db' }, violations: [{ rule: 'overload' }], failures: [] };
+const measuredRun = { measured: overloaded } as unknown as RunConfig;
+
+it('measures the demand behind an overload, unless the run skips that', async () => {
+  const explained = { gives: { part: 'api' } };
+  const runtime = scriptedRuntime({ value: explained });
+  expect(await runHandlersInSandbox('', measuredRun, runtime)).toEqual(explained);
+  expect(await runHandlersInSandbox('', { ...measuredRun, skipsDemand: true }, runtime)).toBe(overloaded);
+});
+
 it('keeps a verdict whose explanation never arrives', async () => {
-  const runtime = scriptedRuntime({ value: { provisional: { met: false } } });
-  expect(await runHandlersInSandbox('', {} as RunConfig, runtime)).toEqual({ met: false });
+  const runtime = scriptedRuntime({ failure: { kind: 'timeout', message: '' } });
+  expect(await runHandlersInSandbox('', measuredRun, runtime)).toBe(overloaded);
 });

@@ -3,6 +3,7 @@ import type { Measurement, RunConfig } from '../../lab/engine/measure.ts';
 import { loopTag, type ConsoleReplay, type ReplayConfig } from '../../lab/handlers/console/actions.ts';
 import type { FollowUpJob, FollowUpName, FollowUpResult } from '../../lab/handlers/follow-ups.ts';
 import { handlersFile, lineTag } from '../../lab/handlers/trail.ts';
+import { mayLackCapacity } from '../../lab/model/analysis/capacity.ts';
 import { tagCalls } from '../compile/tag-calls.ts';
 import { tagLoops } from '../compile/tag-loops.ts';
 import { grade } from './grade.ts';
@@ -31,15 +32,20 @@ export interface HandlerRunOptions {
 
 /**
  * Runs a design with its handlers in the sandbox of a submission. `engine` is `src/lab/handlers/run-handlers.ts` as
- * CommonJS. Never rejects.
+ * CommonJS. The demand behind an overload is measured in a second job, and the result stands if that one fails. Never rejects.
  */
-export function runHandlersInSandbox(
+export async function runHandlersInSandbox(
   engine: string,
-  run: RunConfig,
+  { measured, ...run }: RunConfig,
   runtime: Runtime,
   options: HandlerRunOptions = {},
 ): Promise<Measurement | HandlerFailure> {
-  return callEngine<Measurement>('runHandlers', engine, run, runtime, options);
+  const result = measured ?? (await callEngine<Measurement>('runHandlers', engine, run, runtime, options));
+  if ('failure' in result || run.skipsDemand || run.exact?.stopOnMiss || !mayLackCapacity(result))
+    return result;
+  const job = { name: 'measureDemand', recipe: run, input: result } as const;
+  const explained = await followUpInSandbox(engine, job, runtime, options);
+  return 'failure' in explained ? result : explained;
 }
 
 /** The same for requests that the learner sends by hand. A failure has the index of the action that was running, if one was. */
@@ -80,8 +86,6 @@ async function callEngine<Result extends object>(
 ): Promise<Result | HandlerFailure> {
   const controller = new AbortController();
   let outcome: Result | HandlerFailure | undefined;
-  /** A verdict that stands even if the runs that explain it fail. */
-  let provisional: Result | undefined;
   const source = tagCalls(run.program?.handlers ?? '', lineTag);
   const files = { [handlersFile]: entry === 'replayActions' ? tagLoops(source, loopTag) : source };
   const report = await grade(
@@ -90,20 +94,13 @@ async function callEngine<Result extends object>(
     (event) => {
       if (event.type !== 'test-finished') return;
       const [failure] = event.failures;
-      const value = failure
-        ? describe(failure)
-        : (JSON.parse(event.value ?? '0') as Result | number | { provisional: Result });
+      const value = failure ? describe(failure) : (JSON.parse(event.value ?? '0') as Result | number);
       if (typeof value === 'number') return onProgress?.(value);
-      if ('provisional' in value) {
-        provisional = value.provisional;
-        return;
-      }
       outcome ??= value;
       controller.abort();
     },
     signal ? AbortSignal.any([signal, controller.signal]) : controller.signal,
   );
-  if (provisional && (!outcome || 'failure' in outcome)) return provisional;
   if (!outcome && report.death?.kind === 'crash') return { failure: report.death.message, isFault: true };
   return outcome ?? describe(report.death ?? report.stages[0]?.failures[0]);
 }

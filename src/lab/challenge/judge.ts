@@ -63,6 +63,8 @@ export interface ScenarioRunOptions {
   headroom?: number;
   /** Ends the run as soon as it is certain to fail. Its metrics are then incomplete. */
   stopOnMiss?: boolean;
+  /** Leaves the demand behind an overload to be measured after the verdict. */
+  skipsDemand?: boolean;
   /** The source of the design's handlers. By default, that of the starter. */
   handlers?: string | undefined;
 }
@@ -70,7 +72,7 @@ export interface ScenarioRunOptions {
 export interface JudgeOptions<Result> extends ScenarioRunOptions {
   /** Receives each scenario's verdict as it arrives. */
   onScenario?: (verdict: ScenarioVerdict<Result>) => void;
-  /** Leaves out the stages after one that is not passed. */
+  /** Leaves out the stages after one whose tests fail. In an open assignment, exceeding the budget does that too. */
   stopAtFailure?: boolean;
   /** Judges only this many stages. With fewer than all, the design cannot be solved. */
   maxStages?: number | undefined;
@@ -95,7 +97,7 @@ export function scenarioRun(
   challenge: Challenge,
   design: Design,
   scenario: Scenario,
-  { seed = 1, headroom = 1, stopOnMiss = false, handlers }: ScenarioRunOptions = {},
+  { seed = 1, headroom = 1, stopOnMiss = false, skipsDemand, handlers }: RunOptions = {},
 ): RunConfig {
   const { prices, handlers: rules } = challenge;
   const { load, seconds, faults } = scenario;
@@ -105,6 +107,7 @@ export function scenarioRun(
     load: load * headroom,
     exact: { seconds, faults, seed, prices, stopOnMiss },
     choices: Object.fromEntries(choices),
+    ...(skipsDemand && { skipsDemand }),
     ...(rules && {
       program: {
         handlers: handlers ?? rules.starter,
@@ -206,10 +209,12 @@ export async function judge<Result extends RunOutcome>(
     // Most submissions fail the first stage, which therefore has all cores.
     if (index > 0) for (const search of searches) void start(search);
     verdicts.push(...(await Promise.all(running)));
-    const isPassed =
-      verdicts.every(({ state }) => state === 'passed') && (costIn(verdicts) ?? 0) <= challenge.budget;
-    if (isPassed && marks.length === index) marks.push(`stage:${stage.id}`);
-    else if (stopAtFailure) break;
+    const passesTests = verdicts.every(({ state }) => state === 'passed');
+    const isPassed = passesTests && (costIn(verdicts) ?? 0) <= challenge.budget;
+    if (isPassed) marks.push(`stage:${stage.id}`);
+    // A design that is tuned to the budget may have to change again for a bug that a later stage finds.
+    const continues = challenge.assignment === 'open' ? isPassed : passesTests;
+    if (stopAtFailure && !continues) break;
   }
   verdicts.push(...(await Promise.all(scenarios.filter((one) => one.private).map(run))));
   controller.abort();

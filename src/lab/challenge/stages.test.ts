@@ -35,6 +35,17 @@ it.each([
   expect(verdict.scenarios).toHaveLength(4);
 });
 
+it.each([
+  [undefined, ['passed', 'passed', 'failed']],
+  ['open', ['passed', 'passed']],
+] as const)('over the budget and with `assignment: %s`, the tests are %j', async (assignment, states) => {
+  const simulate = failing('crash', 401);
+  const options = { stopAtFailure: true };
+  const verdict = await judge({ ...challenge, assignment }, scenarios.slice(0, 2), parts, simulate, options);
+  expect(verdict.scenarios.map(({ state }) => state)).toEqual(states);
+  expect(verdict.marks).toEqual(['stage:correct']);
+});
+
 it('can leave out the stages after a failed one', async () => {
   const verdict = await judge(challenge, scenarios.slice(0, 2), parts, failing('normal'), {
     stopAtFailure: true,

@@ -178,6 +178,6 @@ test('workers that sleep are not said to wait for their database', async () => {
     }),
     workload: (world) => ({ arrivals: { write: () => world.call('write', 1) } }),
   };
-  const { gives } = await resultOf(runHandlers({ ...configOf(setup), skipsDemand: true }, setup as Code));
+  const { gives } = await resultOf(runHandlers(configOf(setup), setup as Code));
   expect(gives?.how).toBe('All workers of Queue are busy.');
 });

@@ -8,13 +8,9 @@ import type { CallCost } from '../model/handler-findings.ts';
 import { describeSource, type DemandSource } from '../model/overload.ts';
 import { HandlerRun, type Code } from './handler-run.ts';
 import { minAdvisedShare } from './latency/advice.ts';
+import { maxScenarioSlices } from './prepare-run.ts';
 import type { Reply, Task } from './task.ts';
 import { WorkMeter } from './work-meter.ts';
-
-/** A result that stands if the sandbox ends before there is a better explanation. */
-export interface Provisional {
-  provisional: Measurement;
-}
 
 /** A call with more partitions is taken to reach every shard. */
 const maxPartitions = 32;
@@ -47,20 +43,17 @@ const labels: Labels = {
   },
 };
 
-/** Adds its overloads to a failed result. Each further run yields at most `maxSlices` times. */
-export async function* withDemand(
-  result: Measurement,
+/** Adds its overloads to the result of a failed run. */
+export async function* measureDemand(
   config: RunConfig,
   code: Code,
-  maxSlices: number,
-): AsyncGenerator<number | Provisional, Measurement> {
-  if (config.skipsDemand || config.exact?.stopOnMiss) return result;
+  result: Measurement,
+): AsyncGenerator<number, Measurement> {
   let calls: CallCost[] | undefined;
   const savingOf = (source: DemandSource): string | undefined => costOf(source, calls ?? [])?.saving;
   const steps = explainOverload(result, { ...config, savingOf, faults: config.exact?.faults ?? [] });
   let step = steps.next();
   if (step.done) return result;
-  yield { provisional: result };
   // A busy component explains a broken invariant only if the invariants hold on machines without limits.
   const needsProof = result.gives === undefined;
   let holdsWithoutLimits = false;
@@ -68,7 +61,8 @@ export async function* withDemand(
     const { design, faults, hasInstantDatabases } = step.value;
     const exact = { ...config.exact, faults };
     const demand = new DemandMeter(labels, hasInstantDatabases);
-    const run = new HandlerRun({ ...config, design, exact }, { ...code, demand }, new WorkMeter(maxSlices));
+    const meter = new WorkMeter(maxScenarioSlices);
+    const run = new HandlerRun({ ...config, design, exact }, { ...code, demand }, meter);
     for await (const _ of run.play()) {
       if (demand.progress.ended && (!needsProof || run.hasFailed)) break;
       yield 1;

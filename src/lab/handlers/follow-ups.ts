@@ -1,4 +1,5 @@
 /** The jobs that examine a run after its verdict, by repeating it. `followUpInSandbox` calls them by name. */
+import { measureDemand } from './demand.ts';
 import type { Code } from './handler-run.ts';
 import { findHistories } from './items/find-histories.ts';
 import type { RunRecipe } from './prepare-run.ts';
@@ -8,10 +9,13 @@ import { explain, playInTurn } from './reruns/explain.ts';
 /** It yields at most `maxSlices` times. Its input and its result are plain JSON. */
 type FollowUp = (recipe: RunRecipe, code: Code, input: never) => AsyncGenerator<number, object>;
 
-export const followUps = { explain, findHistories, playInTurn, recordAttempt } satisfies Record<
-  string,
-  FollowUp
->;
+export const followUps = {
+  explain,
+  findHistories,
+  measureDemand,
+  playInTurn,
+  recordAttempt,
+} satisfies Record<string, FollowUp>;
 
 type FollowUps = typeof followUps;
 export type FollowUpName = keyof FollowUps;

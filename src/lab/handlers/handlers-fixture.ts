@@ -4,6 +4,7 @@ import { challengeFileSchema, type Parts } from '../challenge/schema.ts';
 import { withStandardPalette } from '../challenge/standard-palette.ts';
 import type { Measurement, RunConfig } from '../engine/measure.ts';
 import { faultSchema } from '../model/fault.ts';
+import { measureDemand } from './demand.ts';
 import type { Stored } from './handler-api.ts';
 import type { Code } from './handler-run.ts';
 import { runHandlers } from './run-handlers.ts';
@@ -83,7 +84,10 @@ export function configOf(setup: Setup): RunConfig {
 }
 
 export async function run(setup: Setup): Promise<Measurement & Pick<Required<Measurement>, 'handlers'>> {
-  return (await resultOf(runHandlers(configOf(setup), setup as Code))) as never;
+  const config = configOf(setup);
+  const result = await resultOf(runHandlers(config, setup as Code));
+  if (setup.stopOnMiss) return result as never;
+  return (await resultOf(measureDemand(config, setup as Code, result))) as never;
 }
 
 export async function resultOf<Result>(running: AsyncGenerator<unknown, Result>): Promise<Result> {

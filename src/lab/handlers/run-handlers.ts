@@ -2,7 +2,6 @@
 import { maxDemandRuns } from '../engine/demand/explain-overload.ts';
 import type { Measurement, RunConfig } from '../engine/measure.ts';
 import { maxActions } from './console/actions.ts';
-import { withDemand, type Provisional } from './demand.ts';
 import type { Code } from './handler-run.ts';
 import { maxScenarioSlices, prepareRun, withOneKey } from './prepare-run.ts';
 import { maxSearchSlices, search } from './search/search.ts';
@@ -12,18 +11,15 @@ export { replayActions } from './console/replay.ts';
 export { followUps } from './follow-ups.ts';
 
 /** How often a run yields at most. */
-export const maxSlices = Math.max(maxScenarioSlices * (1 + maxDemandRuns), maxSearchSlices, maxActions);
+export const maxSlices = Math.max(maxScenarioSlices * maxDemandRuns, maxSearchSlices, maxActions);
 
 /** Yields the share of the run that is done. */
-export async function* runHandlers(
-  config: RunConfig,
-  code: Code,
-): AsyncGenerator<number | Provisional, Measurement> {
+export async function* runHandlers(config: RunConfig, code: Code): AsyncGenerator<number, Measurement> {
   const { explore, surveyed } = config.program ?? {};
   if (explore && surveyed !== undefined)
     return yield* survey(withOneKey(config), code, explore.pauseMs, surveyed);
   if (explore) return yield* search(withOneKey(config), code, explore.pauseMs);
   const { run } = prepareRun(config, code);
   yield* run.play();
-  return yield* withDemand(run.result(), config, code, maxScenarioSlices);
+  return run.result();
 }

@@ -87,6 +87,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const isLoading = !saved.code;
   const test = useOpenTest({
     page,
+    kit,
     sheet,
     inspection,
     handlers,

@@ -5,6 +5,7 @@ import type { Measurement, RunConfig } from '../../../lab/engine/measure.ts';
 import { runAndDiagnose } from '../runner/diagnose.ts';
 import { runInSandbox } from '../runner/sandbox-runner.ts';
 import { createWorkerRunner } from '../runner/worker-runner.ts';
+import type { LearnerKatas } from '../use-learner-katas.ts';
 
 /** More Workers than this would rarely have a scenario to run. */
 const maxWorkers = 4;
@@ -16,19 +17,19 @@ const timeoutMs = 120_000;
  * Returns a function that makes a `Simulate` for one submission. Runs are spread over the device's cores, and the Workers
  * stay warm for the next submission. Call it after `loadWorker`, and after `loadSandbox` if the learner's code runs.
  */
-export function createSimulator(): (own?: {
-  katas: NonNullable<RunConfig['own']>;
-  files: Files;
-}) => Simulate<Measurement> {
+export function createSimulator(): (katas?: LearnerKatas['running']) => Simulate<Measurement> {
   const withWorker = createPool(Math.min(maxWorkers, navigator.hardwareConcurrency), () =>
     createWorkerRunner<RunConfig, Measurement>('this scenario takes too long on this device.', timeoutMs),
   );
-  return (own) => (run) =>
-    withWorker(async (worker) => {
-      const { signal } = new AbortController();
-      const played = await (own
-        ? runAndDiagnose({ ...run, own: own.katas }, (each) => runInSandbox(each, own.files, signal))
-        : worker.ask(run, signal));
-      return 'trace' in played ? played.trace : { failure: played.failure.message };
-    });
+  return (katas = []) =>
+    (run) =>
+      withWorker(async (worker) => {
+        const { signal } = new AbortController();
+        const own = katas.map(({ slug, title, gives }) => ({ slug, title, gives }));
+        const files = Object.assign({}, ...katas.map((kata) => kata.files)) as Files;
+        const played = await (own.length > 0
+          ? runAndDiagnose({ ...run, own }, (each) => runInSandbox(each, files, signal))
+          : worker.ask(run, signal));
+        return 'trace' in played ? played.trace : { failure: played.failure.message };
+      });
 }

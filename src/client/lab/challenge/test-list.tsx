@@ -79,11 +79,28 @@ export function TestList(props: TestListProps) {
                 {scenario.title} <span class={`is-${state}`}>{stateLabels[state]}</span>
               </button>
             </h3>
+            {isExpanded && <LaterStage {...props} />}
+            {isExpanded && test.awaitsDemand && (
+              <p class="soft">Running the test again, to measure the demand on each component…</p>
+            )}
             {isExpanded && <TestReport {...props} />}
           </li>
         );
       })}
     </ul>
+  );
+}
+
+/** The stage of the open test, if it comes after the one that the heading names. */
+function LaterStage({ challenge, submission, outcome, test }: TestListProps) {
+  const stages = challenge.handlers?.stages ?? [];
+  const index = stages.findIndex(({ scenarios }) => scenarios.includes(test.scenario.id));
+  const stage = stages[index];
+  if (!submission?.verdict || !stage || index <= outcome.passed) return null;
+  return (
+    <p class="soft">
+      This test belongs to stage {index + 1}: {stage.title}.
+    </p>
   );
 }
 
@@ -96,9 +113,10 @@ function normalResult({ submission, test }: TestListProps): Measurement | undefi
 function TestReport(props: TestListProps): ComponentChildren {
   const { challenge, kit, submission, outcome, test, component, onStep } = props;
   const { scenario, design, verdict, moment, setMoment } = test;
+  const history = verdict?.result?.handlers?.search?.history;
   const recipe = useMemo(
-    () => kit && submission && recipeOf(challenge, submission.sheet, scenario, verdict?.result),
-    [verdict?.result],
+    () => kit && submission && recipeOf(challenge, submission.sheet, scenario, history),
+    [submission?.sheet, scenario, history],
   );
   if (!verdict) return null;
   const { result, state, missed, line } = verdict;

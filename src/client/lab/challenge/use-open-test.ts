@@ -8,16 +8,19 @@ import type { Measurement } from '../../../lab/engine/measure.ts';
 import type { Design } from '../../../lab/model/design.ts';
 import { inspectSheet } from '../editor/sheet/inspect.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
+import type { HandlerKit } from '../handlers/kit.ts';
 import type { PriceOverride } from '../knobs.ts';
 import { useRun, type MeasurementState } from '../runner/use-run.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 import { sizeProblem, withPhysics } from './challenge-sheet.ts';
 import type { SubmissionOutcome } from './outcome.ts';
 import type { ChallengePage } from './page-data.ts';
-import { unsealScenarios, type ChallengeSubmission } from './use-submission.ts';
+import { useDemand } from './use-demand.ts';
+import { unsealScenarios, type Submission } from './use-submission.ts';
 
 interface OpenTestInput {
   page: ChallengePage;
+  kit: HandlerKit | undefined;
   sheet: Sheet;
   inspection: ReturnType<typeof inspectSheet>;
   handlers: string | undefined;
@@ -42,6 +45,8 @@ export interface OpenTest {
   /** Whether `verdict` comes from a run after an edit, and whether a newer one is pending. */
   isLive: boolean;
   isBusy: boolean;
+  /** Whether the overloads that may explain `verdict` are still to come. */
+  awaitsDemand: boolean;
   /** Why the design on the canvas cannot be tested. */
   problem: string | undefined;
   /** The interval that the learner has chosen in the graphs. */
@@ -54,7 +59,7 @@ export interface OpenTest {
  * is quick, so the test runs again after every edit.
  */
 export function useOpenTest(input: OpenTestInput): OpenTest {
-  const { page, sheet, inspection, handlers, own, submission, outcome, isSubmitted } = input;
+  const { page, kit, sheet, inspection, handlers, own, submission, outcome, isSubmitted } = input;
   const { challenge } = page;
   const hasHandlers = challenge.handlers !== undefined;
   const problem = useMemo(() => findProblem(input), [sheet, handlers]);
@@ -95,7 +100,8 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
     if (!result.judged) return { state: 'not-judged', missed: result.missed, result };
     return { state: result.met ? 'passed' : 'failed', missed: result.missed, result };
   };
-  const verdict = isLive ? judgeLive(live) : judged;
+  const submitted = useDemand(isLive ? undefined : judged, { challenge, scenario, submission, kit, own });
+  const verdict = isLive ? judgeLive(live) : submitted.verdict;
   return {
     scenario,
     isExpanded,
@@ -104,6 +110,7 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
     verdict,
     isLive,
     isBusy: live.busy,
+    awaitsDemand: submitted.awaitsDemand,
     problem,
     moment,
     setMoment,

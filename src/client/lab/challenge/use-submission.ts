@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import type { DesignVerdict } from '../../../browser/storage/records.ts';
-import type { Files } from '../../../domain/files.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { once } from '../../../domain/once.ts';
 import { unsealSuites } from '../../../grading/core/sealed-suite.ts';
@@ -115,14 +114,8 @@ export function useSubmission(
     if (!loaded) return end('not-judged');
     const { hidden, simulatorFor } = loaded;
     update(() => ({ scenarios: [normalScenario(challenge), ...hidden], note: undefined }));
-    const own =
-      running.length === 0
-        ? undefined
-        : {
-            katas: running.map(({ slug, title, gives }) => ({ slug, title, gives })),
-            files: Object.assign({}, ...running.map(({ files }) => files)) as Files,
-          };
-    const verdict = await judgeSubmission(challenge, hidden, sheet, simulatorFor(own), {
+    const verdict = await judgeSubmission(challenge, hidden, sheet, simulatorFor(running), {
+      skipsDemand: true,
       // With partial credit, later stages earn points too.
       stopAtFailure: !page.rubric?.weights,
       maxStages,
@@ -130,8 +123,8 @@ export function useSubmission(
     });
     // The learner's code could ignore a component's limits, so it cannot earn a mark by itself.
     const { marks } =
-      own && verdict.state === 'solved'
-        ? await judgeSubmission(challenge, hidden, sheet, simulatorFor())
+      running.length > 0 && verdict.state === 'solved'
+        ? await judgeSubmission(challenge, hidden, sheet, simulatorFor(), { skipsDemand: true })
         : verdict;
     const note = verdict.state === 'solved' && marks.length === 0 ? builtInOnly : undefined;
     const judged = { ...submitted, verdict: { ...verdict, marks }, note };

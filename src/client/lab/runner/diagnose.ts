@@ -11,7 +11,7 @@ export async function runAndDiagnose(
 ): Promise<SceneResult<Measurement>> {
   const played = await execute({ ...run, skipsDemand: true });
   if ('trace' in played) {
-    if (!played.trace.gives) return played;
+    if (run.skipsDemand || !played.trace.gives) return played;
     // Measuring the demand has its own time limit, so that it cannot cost the learner the result.
     const explained = await execute({ ...run, measured: played.trace });
     return 'trace' in explained ? explained : played;

@@ -1,14 +1,14 @@
 /** Decides whether a run has failed for lack of capacity, and if so, makes that its explanation. */
 import { describeRetries } from '../../model/analysis/blame.ts';
+import { mayLackCapacity } from '../../model/analysis/capacity.ts';
 import { withLimitsHit } from '../../model/analysis/limits-hit.ts';
-import { saturatedUtilisation } from '../../model/analysis/objective.ts';
 import { highUtilisation } from '../../model/analysis/saturation.ts';
 import type { Design, ComponentFault } from '../../model/design.ts';
 import { targetsOf } from '../../model/fault-targets.ts';
-import type { Blame, ObjectiveViolation } from '../../model/findings.ts';
+import type { Blame } from '../../model/findings.ts';
 import { displayName } from '../../model/format.ts';
 import { anySize, type Overload, type SizeChoices } from '../../model/overload.ts';
-import type { ComponentResult, FailureCause, IntervalResult, SimulationResult } from '../../model/result.ts';
+import type { ComponentResult, SimulationResult } from '../../model/result.ts';
 import { serviceLoads, workerLoad } from './compute-loads.ts';
 import type { DemandMeter, Usage } from './demand-meter.ts';
 import { describeOverload, type SavingOf } from './describe-overload.ts';
@@ -42,16 +42,6 @@ const tooHigh = { blamed: 0.85, other: 1.05 };
 /** A run that was cut short before this many intervals has measured too little. */
 const minIntervals = 5;
 
-const capacityRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
-const requestRules: readonly ObjectiveViolation['rule'][] = [
-  'p99Ms',
-  'errors',
-  'windowMs',
-  'recoverMs',
-  'faultErrors',
-  'faultP99Ms',
-];
-const unrelatedFailures: readonly FailureCause[] = ['down', 'error', 'incomplete'];
 const delayingFaults: readonly ComponentFault['does'][] = ['slow', 'die', 'vanish', 'err'];
 /** The share of a run after which a backlog must be shrinking. */
 const recoveryStart = 0.75;
@@ -79,24 +69,6 @@ export function* explainOverload(
   return withOverloads(result, [...queues, ...second], settings);
 }
 
-function mayLackCapacity(result: Result): boolean {
-  const {
-    gives,
-    violations,
-    failures: [main],
-  } = result;
-  const breaks = (rules: readonly ObjectiveViolation['rule'][]): boolean =>
-    violations.some(({ rule }) => rules.includes(rule));
-  if (breaks(['threw'])) return false;
-  // Work that is late can break an invariant before it misses any objective.
-  if (!gives)
-    return breaks(['invariant']) && Object.keys(result.parts).some((id) => staysSaturated(result, id));
-  if (breaks(capacityRules)) return true;
-  const isBroken = main?.part === gives.part && unrelatedFailures.includes(main.cause);
-  if (isBroken && !breaks(['p99Ms', 'faultP99Ms'])) return false;
-  return breaks(requestRules) && wasSaturated(result, gives.part);
-}
-
 /**
  * Whether a fault only delays queued work, and for less time than the objective allows. The design then needs the capacity
  * to catch up afterwards, and not the far greater capacity to keep up during the fault.
@@ -109,20 +81,6 @@ function isAbsorbed(fault: ComponentFault, design: Design, { seconds, violations
   const awaited = awaitedByClients(design);
   const isBehindQueue = targetsOf(design, fault).every((id) => !awaited.has(id));
   return delayingFaults.includes(fault.does) && isBrief && isBehindQueue;
-}
-
-function staysSaturated({ moments }: Result, id: string): boolean {
-  const saturated = moments.filter((interval) => usedIn(interval, id) >= saturatedUtilisation);
-  return saturated.length > moments.length / 4;
-}
-
-const usedIn = ({ busiest, slots }: IntervalResult, id: string): number =>
-  Math.max(busiest?.[id] ?? 0, slots?.[id] ?? 0);
-
-function wasSaturated({ parts, moments }: Result, id: string): boolean {
-  const { network = 0, lockQueue = 0, poolQueue = 0 } = parts[id] ?? {};
-  const peaks = moments.map((interval) => usedIn(interval, id));
-  return Math.max(network, ...peaks) >= highUtilisation || lockQueue + poolQueue > 1;
 }
 
 /** Batches shrink when nothing waits, so a run without limits overstates how often they write a row. */

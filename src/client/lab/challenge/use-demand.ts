@@ -1,0 +1,85 @@
+/** The demand behind an overload, which is measured after the verdict, when its test is opened. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { once } from '../../../domain/once.ts';
+import type { ScenarioVerdict } from '../../../lab/challenge/judge.ts';
+import { submittedRun } from '../../../lab/challenge/recipe.ts';
+import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
+import type { Measurement } from '../../../lab/engine/measure.ts';
+import { mayLackCapacity } from '../../../lab/model/analysis/capacity.ts';
+import type { HandlerKit } from '../handlers/kit.ts';
+import { loadWorker } from '../runner/worker-runner.ts';
+import type { LearnerKatas } from '../use-learner-katas.ts';
+import { createSimulator } from './simulate-in-workers.ts';
+import type { Submission } from './use-submission.ts';
+
+type TestVerdict = ScenarioVerdict<Measurement>;
+
+interface DemandInput {
+  challenge: Challenge;
+  scenario: Scenario;
+  submission: Submission | undefined;
+  kit: HandlerKit | undefined;
+  own: LearnerKatas;
+}
+
+/** By the result that was judged. A test that is opened again does not run again. */
+const explainedResults = new WeakMap<Measurement, Measurement>();
+
+/** It has its own Workers, so that a submission never waits for one. */
+const loadSimulator = once(async () => {
+  await loadWorker();
+  return createSimulator();
+});
+
+/** The verdict on a test of the submission, with its overloads as soon as they are known. */
+export function useDemand(
+  judged: TestVerdict | undefined,
+  input: DemandInput,
+): { verdict: TestVerdict | undefined; awaitsDemand: boolean } {
+  const [, setLatest] = useState<Measurement>();
+  const measured = judged?.result && mayLackCapacity(judged.result) ? judged.result : undefined;
+  const explained = measured && explainedResults.get(measured);
+  const hasVerdict = input.submission?.verdict !== undefined;
+  useEffect(() => {
+    if (!measured || explained || !hasVerdict) return undefined;
+    const controller = new AbortController();
+    const measuring = addDemand(measured, input, controller.signal).catch(() => measured);
+    void measuring.then((result) => {
+      if (controller.signal.aborted) return;
+      explainedResults.set(measured, result);
+      setLatest(result);
+    });
+    return () => controller.abort();
+  }, [measured, hasVerdict]);
+
+  const verdict = useMemo(
+    () => (judged && measured ? { ...judged, result: explained ?? withoutBlame(measured) } : judged),
+    [judged, explained],
+  );
+  return { verdict, awaitsDemand: measured !== undefined && !explained };
+}
+
+/** Rejects if the simulator cannot be downloaded. */
+async function addDemand(
+  measured: Measurement,
+  input: DemandInput,
+  signal: AbortSignal,
+): Promise<Measurement> {
+  const { challenge, scenario, submission, kit, own } = input;
+  const run = submission && submittedRun(challenge, submission.sheet, scenario);
+  if (!run) return measured;
+  const simulate = kit ? await kit.loadRunner() : (await loadSimulator())(own.running);
+  const result = await simulate({ ...run, measured }, signal);
+  return 'failure' in result ? measured : result;
+}
+
+/** An overload distorts what a run measures, so the demand may put the blame elsewhere. */
+function withoutBlame(result: Measurement): Measurement {
+  const { explanation, handlers } = result;
+  return {
+    ...result,
+    gives: undefined,
+    explanation: { ...explanation, blame: undefined },
+    handlers: handlers && { ...handlers, advice: undefined },
+  };
+}
