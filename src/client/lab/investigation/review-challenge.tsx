@@ -1,14 +1,24 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { InlineCode } from '../../ui/inline-code.tsx';
 import { Button } from '../../../figures/parts/button.tsx';
 import { duration } from '../../../lab/challenge/describe.ts';
 import { refutePrediction } from '../../../lab/challenge/investigation.ts';
+import { recipeOf } from '../../../lab/challenge/recipe.ts';
+import type { Scenario } from '../../../lab/challenge/schema.ts';
+import type { RunRecipe } from '../../../lab/handlers/prepare-run.ts';
 import { faultRules } from '../../../lab/handlers/search/faults.ts';
 import type { FaultKind } from '../../../lab/handlers/workload.ts';
-import type { HandlerStory, FaultMove, StoryStep, Survey } from '../../../lab/model/handler-findings.ts';
+import type {
+  HandlerStory,
+  FaultMove,
+  RecordedHistory,
+  StoryStep,
+  Survey,
+} from '../../../lab/model/handler-findings.ts';
 import { ChallengeEditor, type ChallengeEditorProps } from '../challenge/challenge-editor.tsx';
 import type { InvestigationProps } from '../challenge/page-data.ts';
 import { kit } from '../handlers/kit.ts';
+import { ShownRecipe } from '../handlers/shown-run.ts';
 import { actorOf } from '../handlers/story/story-layout.ts';
 import { StoryPicture } from '../handlers/story/story-picture.tsx';
 import { AnswerNote, Choices, InvestigationPage, Outcome } from './investigation-page.tsx';
@@ -22,18 +32,18 @@ function ReviewPage(props: InvestigationProps) {
   return (
     <InvestigationPage {...props} loadSimulator={kit.loadRunner}>
       {({ scenario, result }) => {
-        const survey = result.handlers?.search?.survey;
-        return (
-          survey && <PredictionForm {...props} survey={survey} pauseMs={scenario.explore?.pauseMs ?? 0} />
-        );
+        const { survey, history } = result.handlers?.search ?? {};
+        return survey && <PredictionForm {...props} scenario={scenario} survey={survey} history={history} />;
       }}
     </InvestigationPage>
   );
 }
 
 interface PredictionFormProps extends InvestigationProps {
+  scenario: Scenario;
   survey: Survey;
-  pauseMs: number;
+  /** That of the story without faults. */
+  history: RecordedHistory | undefined;
 }
 
 function nameOfCall(step: StoryStep): string {
@@ -43,16 +53,21 @@ function nameOfCall(step: StoryStep): string {
 }
 
 function PredictionForm(props: PredictionFormProps) {
-  const { page, survey, pauseMs, onAnswer, onRepair } = props;
+  const { page, scenario, survey, history, onAnswer, onRepair } = props;
+  const { challenge } = page;
+  const pauseMs = scenario.explore?.pauseMs ?? 0;
   const { story, moves } = survey;
-  const invariants = page.challenge.handlers?.invariants ?? {};
-  const movesAt = (step: StoryStep | undefined): FaultMove[] =>
-    moves.filter(({ call }) => call === step?.call);
+  const invariants = challenge.handlers?.invariants ?? {};
+  const movesAt = (step: StoryStep | undefined): FaultMove[] => moves.filter(({ call }) => call === step?.call);
   const [position, setPosition] = useState(() => story.steps.findIndex((step) => movesAt(step).length > 0));
   const [fault, setFault] = useState<string>();
   const [invariant, setInvariant] = useState<string>();
   const [played, setPlayed] = useState<{ move: FaultMove; refutation: string | undefined }>();
   const offered = movesAt(story.steps[position]);
+  const recipe = useMemo(() => {
+    const faults = played ? [{ call: played.move.call, fault: played.move.fault }] : [];
+    return recipeOf(challenge, { parts: challenge.start }, scenario, history && { ...history, faults });
+  }, [played]);
 
   const callPicker = useRef<HTMLSelectElement>(null);
   useLayoutEffect(() => {
@@ -96,7 +111,7 @@ function PredictionForm(props: PredictionFormProps) {
             </Button>
           </p>
         </Outcome>
-        <Replay story={move.story} />
+        <Replay story={move.story} recipe={recipe} />
       </div>
     );
   }
@@ -108,7 +123,7 @@ function PredictionForm(props: PredictionFormProps) {
         <strong>{story.title}.</strong> This is what happens if nothing goes wrong. Select a call, and then
         choose below the trace what goes wrong.
       </p>
-      <Steps story={story} position={position} onMove={setPosition} />
+      <Steps story={story} recipe={recipe} position={position} onMove={setPosition} />
       <label class="investigation-call">
         1. Which call?
         <select
@@ -154,31 +169,47 @@ function PredictionForm(props: PredictionFormProps) {
   );
 }
 
-function Replay({ story }: { story: HandlerStory }) {
+function Replay({ story, recipe }: Pick<StepsProps, 'story' | 'recipe'>) {
   const [position, setPosition] = useState(story.decisive);
-  return <Steps story={story} position={position} onMove={setPosition} />;
+  return <Steps story={story} recipe={recipe} position={position} onMove={setPosition} />;
 }
 
 interface StepsProps {
   story: HandlerStory;
+  recipe: RunRecipe | undefined;
   position: number;
   onMove: (position: number) => void;
 }
 
+function pullRequestLine(line: number | undefined): Element | null {
+  return document.querySelector(`.pull-request [data-number="${String(line)}"]`);
+}
+
 /** A whole story. The line of the current step is marked in the pull request, which the build has rendered. */
-function Steps({ story, position, onMove }: StepsProps) {
-  const line = story.steps[position]?.line;
+function Steps({ story, recipe, position, onMove }: StepsProps) {
+  const [linkedLine, setLinkedLine] = useState<number>();
+  useLayoutEffect(() => setLinkedLine(undefined), [position]);
+  const line = linkedLine ?? story.steps[position]?.line;
   useEffect(() => {
-    const element = document.querySelector(`.pull-request [data-number="${String(line)}"]`);
+    const element = pullRequestLine(line);
     element?.classList.add('is-current');
     return () => element?.classList.remove('is-current');
   }, [line]);
   const move = (index: number): void => {
     if (story.steps[index]) onMove(index);
   };
+  const followLink = ({ target }: MouseEvent): void => {
+    const link = (target as Element).closest<HTMLElement>('button[data-line]');
+    if (!link) return;
+    const linked = Number(link.dataset.line);
+    setLinkedLine(linked);
+    pullRequestLine(linked)?.scrollIntoView({ block: 'center' });
+  };
   return (
-    <div class="story">
-      <StoryPicture story={story} position={position} onMove={move} isWhole />
+    <div class="story" onClick={followLink}>
+      <ShownRecipe.Provider value={recipe}>
+        <StoryPicture story={story} position={position} onMove={move} isWhole />
+      </ShownRecipe.Provider>
     </div>
   );
 }
