@@ -10,14 +10,15 @@ import {
   normalScenario,
   scenarioRun,
   type ScenarioVerdict,
+  type Simulate,
 } from '../../lab/challenge/judge.ts';
-import type { Measurement } from '../../lab/engine/measure.ts';
+import type { Measurement, RunConfig } from '../../lab/engine/measure.ts';
 import { formatCause, formatStory } from '../../lab/handlers/story/story-text.ts';
 import type { Design } from '../../lab/model/design.ts';
 import { formatDuration, formatNumber, formatPercent } from '../../lab/model/format.ts';
 import { describeSource, type Overload } from '../../lab/model/overload.ts';
 import { formatRequestTime } from '../../lab/handlers/latency/time-text.ts';
-import { symptomsOf } from '../../lab/model/analysis/objective.ts';
+import { mayLackCapacity, withoutBlame } from '../../lab/model/analysis/capacity.ts';
 import { describeSearch } from '../../lab/model/analysis/search-summary.ts';
 import { chooseChallenges, loadChallenge } from '../../loaders/challenges/challenges.ts';
 import { plainLine } from '../../local/terminal.ts';
@@ -31,7 +32,7 @@ export async function judgeCommand(slug: string, name: string, options: CommandO
   const loaded = await loadChallenge(slug);
   const { challenge, scenarios } = loaded;
   const { parts, design, handlers, text } = await findDesign(loaded, name);
-  const run = { seed: positiveInteger('--seed', options.seed, 1), handlers };
+  const run = { seed: positiveInteger('--seed', options.seed, 1), handlers, skipsDemand: !options.json };
   const all = [normalScenario(challenge), ...scenarios];
   const only = all.find(({ id }) => id === options.scenario);
   if (options.scenario !== undefined && !only) {
@@ -42,13 +43,17 @@ export async function judgeCommand(slug: string, name: string, options: CommandO
   const runs = new Map(all.map((each) => [each.id, scenarioRun(challenge, design, each, run)]));
   const format = (verdict: ScenarioVerdict<Measurement>): string =>
     formatScenario(verdict, design, challenge.handlers?.invariants ?? {});
-  /** Text does not wait for the reruns. JSON is one document, which contains them. */
+  /** Text does not wait for the demand or the reruns. JSON is one document, which contains them. */
   const print = async (
     json: object,
     lines: string[],
     verdicts: ScenarioVerdict<Measurement>[],
   ): Promise<void> => {
-    if (!options.json) console.log(lines.join('\n'));
+    if (!options.json) {
+      console.log(lines.join('\n'));
+      const measuring = verdicts.map((verdict) => formatDemand(verdict, runs.get(verdict.id), pool.simulate));
+      for (const text of await Promise.all(measuring)) if (text) console.log(`\n${text}`);
+    }
     const reruns = await addReruns(verdicts, runs, pool);
     if (options.json) console.log(JSON.stringify(json, null, 2));
     else if (reruns.length > 0) console.log(['', ...reruns].join('\n'));
@@ -86,10 +91,11 @@ const headings = {
 };
 
 function formatScenario(
-  { id, missed, result }: ScenarioVerdict<Measurement>,
+  { id, missed, result: judged }: ScenarioVerdict<Measurement>,
   design: Design,
   invariants: Record<string, string>,
 ): string {
+  const result = judged && mayLackCapacity(judged) ? withoutBlame(judged) : judged;
   const search = result?.handlers?.search;
   const check = formatCheck({
     title: id,
@@ -101,20 +107,35 @@ function formatScenario(
   return [check, ...findings, ...metrics].join('\n        ');
 }
 
-/** An overload comes before its symptoms, and an invariant before what has broken it. */
+/** Measures the demand in a run that may have lacked capacity, and says what is to blame, if anything is. */
+async function formatDemand(
+  { id, result: measured }: ScenarioVerdict<Measurement>,
+  run: RunConfig | undefined,
+  simulate: Simulate<Measurement>,
+): Promise<string | undefined> {
+  if (!run || !measured || !mayLackCapacity(measured)) return undefined;
+  const explained = await simulate({ ...run, measured, skipsDemand: false });
+  const result = 'failure' in explained ? measured : explained;
+  const advice = result.handlers?.advice;
+  const blame = [...formatBlame(result), ...(advice ? [plainLine(advice.text)] : [])];
+  const lines = result.explanation.overloads?.map(formatOverload) ?? blame;
+  return lines.length > 0 ? [`In ${id}:`, ...lines].join('\n') : undefined;
+}
+
+function formatBlame({ gives }: Measurement): string[] {
+  return gives ? [plainLine(`Blame: ${gives.part}. ${gives.how}`)] : [];
+}
+
+/** The blame comes before its symptoms, and an invariant before what has broken it. */
 function formatProblems(result: Measurement, invariants: Record<string, string>): string[] {
-  const { gives, explanation, handlers } = result;
-  const blame = gives ? [`Blame: ${gives.part}. ${gives.how}`] : [];
-  const symptoms = symptomsOf(result).flatMap(({ text, invariant, story = -1 }) => {
+  const { violations, handlers } = result;
+  const symptoms = violations.flatMap(({ text, invariant, story = -1 }) => {
     const cause = handlers?.stories[story]?.cause;
     const expected = invariant && invariants[invariant];
     const failure = expected ? [`Expected: ${expected}`, `Observed: ${text}`] : [text];
     return cause ? [...failure, formatCause(cause)] : failure;
   });
-  return [
-    ...(explanation.overloads?.map(formatOverload) ?? blame.map(plainLine)),
-    ...symptoms.map(plainLine),
-  ];
+  return [...formatBlame(result), ...symptoms.map(plainLine)];
 }
 
 function formatOverload(overload: Overload, index: number): string {
@@ -124,11 +145,11 @@ function formatOverload(overload: Overload, index: number): string {
   return [`${index === 0 ? 'Blame' : 'Also'}: ${part}. ${headline}`, ...details].map(plainLine).join('\n  ');
 }
 
-function formatHandlers({ handlers, explanation }: Measurement, design: Design): string[] {
+function formatHandlers({ handlers }: Measurement, design: Design): string[] {
   if (!handlers) return [];
   const { advice, stories, log } = handlers;
   return [
-    ...(advice && !explanation.overloads ? [advice.text] : []),
+    ...(advice ? [advice.text] : []),
     ...stories
       .filter(({ time }, index) => index < 2 || time)
       .flatMap((story) => [

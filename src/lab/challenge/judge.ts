@@ -97,7 +97,7 @@ export function scenarioRun(
   challenge: Challenge,
   design: Design,
   scenario: Scenario,
-  { seed = 1, headroom = 1, stopOnMiss = false, skipsDemand, handlers }: RunOptions = {},
+  { seed = 1, headroom = 1, stopOnMiss = false, skipsDemand, handlers }: ScenarioRunOptions = {},
 ): RunConfig {
   const { prices, handlers: rules } = challenge;
   const { load, seconds, faults } = scenario;

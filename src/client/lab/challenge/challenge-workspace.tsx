@@ -96,6 +96,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
     outcome,
     isSubmitted,
     isLoading,
+    onDemand: saved.recordDemand,
   });
   const submitted = submission?.sheet.handlers;
   const { marks, onStep, followLink } = useCodeMarks({ kit, test, panes, submitted, handlers });

@@ -1,25 +1,27 @@
 /** The demand behind an overload, which is measured after the verdict, when its test is opened. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { once } from '../../../domain/once.ts';
-import type { ScenarioVerdict } from '../../../lab/challenge/judge.ts';
+import type { ChallengeVerdict, ScenarioVerdict } from '../../../lab/challenge/judge.ts';
 import { submittedRun } from '../../../lab/challenge/recipe.ts';
 import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
 import type { Measurement } from '../../../lab/engine/measure.ts';
-import { mayLackCapacity } from '../../../lab/model/analysis/capacity.ts';
+import { mayLackCapacity, withoutBlame } from '../../../lab/model/analysis/capacity.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { loadWorker } from '../runner/worker-runner.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 import { createSimulator } from './simulate-in-workers.ts';
-import type { Submission } from './use-submission.ts';
+import type { SavedDesign } from './use-saved-design.ts';
+import type { ChallengeSubmission } from './use-submission.ts';
 
 type TestVerdict = ScenarioVerdict<Measurement>;
 
 interface DemandInput {
   challenge: Challenge;
   scenario: Scenario;
-  submission: Submission | undefined;
+  submission: ChallengeSubmission | undefined;
   kit: HandlerKit | undefined;
   own: LearnerKatas;
+  onDemand: SavedDesign['recordDemand'];
 }
 
 /** By the result that was judged. A test that is opened again does not run again. */
@@ -39,18 +41,20 @@ export function useDemand(
   const [, setLatest] = useState<Measurement>();
   const measured = judged?.result && mayLackCapacity(judged.result) ? judged.result : undefined;
   const explained = measured && explainedResults.get(measured);
-  const hasVerdict = input.submission?.verdict !== undefined;
+  const { submission, onDemand } = input;
+  const whole = submission?.verdict;
   useEffect(() => {
-    if (!measured || explained || !hasVerdict) return undefined;
+    if (!measured || explained || !whole) return undefined;
     const controller = new AbortController();
     const measuring = addDemand(measured, input, controller.signal).catch(() => measured);
     void measuring.then((result) => {
       if (controller.signal.aborted) return;
       explainedResults.set(measured, result);
       setLatest(result);
+      onDemand?.(submission.sheet, withKnownDemand(whole));
     });
     return () => controller.abort();
-  }, [measured, hasVerdict]);
+  }, [measured, whole]);
 
   const verdict = useMemo(
     () => (judged && measured ? { ...judged, result: explained ?? withoutBlame(measured) } : judged),
@@ -73,13 +77,11 @@ async function addDemand(
   return 'failure' in result ? measured : result;
 }
 
-/** An overload distorts what a run measures, so the demand may put the blame elsewhere. */
-function withoutBlame(result: Measurement): Measurement {
-  const { explanation, handlers } = result;
-  return {
-    ...result,
-    gives: undefined,
-    explanation: { ...explanation, blame: undefined },
-    handlers: handlers && { ...handlers, advice: undefined },
-  };
+/** A verdict with all overloads that have been measured so far. */
+function withKnownDemand(verdict: ChallengeVerdict<Measurement>): ChallengeVerdict<Measurement> {
+  const scenarios = verdict.scenarios.map((test) => {
+    const result = test.result && explainedResults.get(test.result);
+    return result ? { ...test, result } : test;
+  });
+  return { ...verdict, scenarios };
 }

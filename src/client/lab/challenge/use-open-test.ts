@@ -16,7 +16,8 @@ import { sizeProblem, withPhysics } from './challenge-sheet.ts';
 import type { SubmissionOutcome } from './outcome.ts';
 import type { ChallengePage } from './page-data.ts';
 import { useDemand } from './use-demand.ts';
-import { unsealScenarios, type Submission } from './use-submission.ts';
+import type { SavedDesign } from './use-saved-design.ts';
+import { unsealScenarios, type ChallengeSubmission } from './use-submission.ts';
 
 interface OpenTestInput {
   page: ChallengePage;
@@ -30,6 +31,7 @@ interface OpenTestInput {
   /** Whether the design on the canvas is that of the submission. */
   isSubmitted: boolean;
   isLoading: boolean;
+  onDemand: SavedDesign['recordDemand'];
 }
 
 export type TestResult = Pick<ScenarioVerdict<Measurement>, 'state' | 'missed' | 'result' | 'line'>;
@@ -59,7 +61,7 @@ export interface OpenTest {
  * is quick, so the test runs again after every edit.
  */
 export function useOpenTest(input: OpenTestInput): OpenTest {
-  const { page, kit, sheet, inspection, handlers, own, submission, outcome, isSubmitted } = input;
+  const { page, sheet, inspection, handlers, own, submission, outcome, isSubmitted } = input;
   const { challenge } = page;
   const hasHandlers = challenge.handlers !== undefined;
   const problem = useMemo(() => findProblem(input), [sheet, handlers]);
@@ -100,7 +102,7 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
     if (!result.judged) return { state: 'not-judged', missed: result.missed, result };
     return { state: result.met ? 'passed' : 'failed', missed: result.missed, result };
   };
-  const submitted = useDemand(isLive ? undefined : judged, { challenge, scenario, submission, kit, own });
+  const submitted = useDemand(isLive ? undefined : judged, { ...input, challenge, scenario });
   const verdict = isLive ? judgeLive(live) : submitted.verdict;
   return {
     scenario,

@@ -26,6 +26,8 @@ export interface SavedDesign
   code: CodeState | undefined;
   /** Adds a submitted design to the history, and stores its marks and its verdict. Never rejects. */
   record: (sheet: Sheet, verdict: ChallengeVerdict<Measurement>, stored: DesignVerdict) => Promise<void>;
+  /** Receives a recorded verdict again, when the demand behind one of its overloads has been measured. */
+  recordDemand?: (sheet: Sheet, verdict: ChallengeVerdict<Measurement>) => void;
 }
 
 export function useSavedDesign(challenge: Challenge, slug = challengeId(challenge.slug)): SavedDesign {

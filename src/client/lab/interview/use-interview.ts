@@ -137,13 +137,31 @@ export function useInterview({ challenge, script }: InterviewPage): Interview {
     return saved.record(sheet, { ...verdict, marks: [] }, { ...packed, failed });
   };
 
+  const recordDemand: SavedDesign['recordDemand'] = (sheet, verdict) => {
+    if (!current) return;
+    changerOf(current)((attempt) => {
+      const { design, origin, points } = summariseVerdict(challenge, attempt, sheet, verdict);
+      const last = attempt.answers.at(-1);
+      if (last?.design !== design || last.origin !== origin) return attempt;
+      return { ...attempt, answers: attempt.answers.with(-1, { ...last, points }) };
+    });
+  };
+
   const isOwnVerdict = current?.answers.some(({ at }) => at === saved.verdict?.at);
   // The results then count the stages of a supplied design as passed before. These marks are never stored.
   const lastSupplied = current?.skips?.findLast(({ supplied }) => supplied)?.stage ?? -1;
   const suppliedMarks = stages.slice(0, lastSupplied + 1).map(({ id }) => `stage:${id}`);
   const marks = current ? [...new Set([...marksOf(current), ...suppliedMarks])] : [];
   const verdict = isOwnVerdict ? saved.verdict : undefined;
-  return { saved: { ...saved, marks, verdict, record }, attempts, isTaken, changerOf, start, moveOn, end };
+  return {
+    saved: { ...saved, marks, verdict, record, recordDemand },
+    attempts,
+    isTaken,
+    changerOf,
+    start,
+    moveOn,
+    end,
+  };
 }
 
 /** Reads the clock twice a second while it runs, and renders the caller again when the value changes. */

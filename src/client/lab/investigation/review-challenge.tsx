@@ -58,7 +58,8 @@ function PredictionForm(props: PredictionFormProps) {
   const pauseMs = scenario.explore?.pauseMs ?? 0;
   const { story, moves } = survey;
   const invariants = challenge.handlers?.invariants ?? {};
-  const movesAt = (step: StoryStep | undefined): FaultMove[] => moves.filter(({ call }) => call === step?.call);
+  const movesAt = (step: StoryStep | undefined): FaultMove[] =>
+    moves.filter(({ call }) => call === step?.call);
   const [position, setPosition] = useState(() => story.steps.findIndex((step) => movesAt(step).length > 0));
   const [fault, setFault] = useState<string>();
   const [invariant, setInvariant] = useState<string>();

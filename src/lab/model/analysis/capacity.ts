@@ -1,13 +1,13 @@
 /** Whether a failed run may have lacked capacity, so that it is worth measuring its demand. */
-import type { Blame, Violation } from '../findings.ts';
+import type { Blame, ObjectiveViolation } from '../findings.ts';
 import type { FailureCause, IntervalResult, SimulationResult } from '../result.ts';
 import { saturatedUtilisation } from './objective.ts';
 import { highUtilisation } from './saturation.ts';
 
 type Result = SimulationResult & { gives?: Blame | undefined };
 
-const capacityRules: readonly Violation['rule'][] = ['overload', 'backlog', 'queuedMs'];
-const requestRules: readonly Violation['rule'][] = [
+const capacityRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
+const requestRules: readonly ObjectiveViolation['rule'][] = [
   'p99Ms',
   'errors',
   'windowMs',
@@ -23,7 +23,7 @@ export function mayLackCapacity(result: Result): boolean {
     violations,
     failures: [main],
   } = result;
-  const breaks = (rules: readonly Violation['rule'][]): boolean =>
+  const breaks = (rules: readonly ObjectiveViolation['rule'][]): boolean =>
     violations.some(({ rule }) => rules.includes(rule));
   if (breaks(['threw'])) return false;
   // Work that is late can break an invariant before it misses any objective.
@@ -47,4 +47,15 @@ function wasSaturated({ parts, moments }: Result, id: string): boolean {
   const { network = 0, lockQueue = 0, poolQueue = 0 } = parts[id] ?? {};
   const peaks = moments.map((interval) => usedIn(interval, id));
   return Math.max(network, ...peaks) >= highUtilisation || lockQueue + poolQueue > 1;
+}
+
+/** A result to show until its demand is known. An overload distorts what a run measures, so the blame may move. */
+export function withoutBlame(result: Result): Result {
+  const { explanation, handlers } = result;
+  return {
+    ...result,
+    gives: undefined,
+    explanation: { ...explanation, blame: undefined },
+    handlers: handlers && { ...handlers, advice: undefined },
+  };
 }
