@@ -25,6 +25,8 @@ export function challengeSecrets(loaded: LoadedChallenge): Secret[] {
     return { ...code, leaksOnlyWhole: code.fragments.length <= 3 };
   };
   const beliefs = impostors.map(({ belief }) => belief);
+  const approaches = loaded.whiteboard?.flatMap((question) => question.approaches) ?? [];
+  const answers = approaches.flatMap(({ say, tradeOff }) => [say, tradeOff]);
   const reasons = Object.values(loaded.harmlessMutants ?? {}).flatMap((byName) => Object.values(byName));
   return [
     ...secrets,
@@ -34,6 +36,7 @@ export function challengeSecrets(loaded: LoadedChallenge): Secret[] {
     ]),
     secret('', 'solution.md', sentencesOf(commentary)),
     secret('', 'impostors.yaml', beliefs),
+    secret('the approaches in ', 'interview.yaml', answers),
     secret('', 'mutants.yaml', reasons),
   ];
 }

@@ -1,5 +1,5 @@
 /** What the report of a mock interview says, from the verdicts on its submissions. */
-import { countStages, interviewMinutes } from '../../domain/course/challenge.ts';
+import { countStages } from '../../domain/course/challenge.ts';
 import type { InterviewSkill } from '../../domain/course/lesson.ts';
 import { admit } from '../challenge/admit.ts';
 import { describeCost } from '../challenge/describe.ts';
@@ -9,12 +9,13 @@ import type { Challenge, ChallengeStage } from '../challenge/schema.ts';
 import type { Measurement } from '../engine/measure.ts';
 import {
   currentStage,
-  minuteMs,
   ownAnswers,
   phaseOf,
   phaseOfStage,
   phases,
+  plannedMsOf,
   type Answer,
+  type ApproachRun,
   type Attempt,
   type Quantities,
 } from './attempt.ts';
@@ -22,21 +23,21 @@ import { fingerprintDesign, originOf, ownPoints } from './authorship.ts';
 import { findCoachingPoints } from './coaching.ts';
 import { estimatesOf, markEstimate, measureQuantities, type EstimateMark } from './estimates.ts';
 import { reviewQuestions, type ClarifyingQuestion } from './script.ts';
+import { isSound, type Approach } from './whiteboard.ts';
 
 type Failure = Answer['failures'][number];
 
-/** What an attempt keeps of a verdict. */
-export function summariseVerdict(
-  challenge: Challenge,
-  attempt: Attempt,
-  design: SubmittedDesign,
-  verdict: ChallengeVerdict<Measurement>,
-): Pick<Answer, 'design' | 'marks' | 'failures' | 'measured' | 'origin' | 'points'> {
+/** Whether a verdict says something about its design. */
+export const hasRun = ({ scenarios }: ChallengeVerdict): boolean =>
+  scenarios.length > 0 && !scenarios.some(({ isFault }) => isFault);
+
+function failuresOf(challenge: Challenge, verdict: ChallengeVerdict): Failure[] {
   const unpassed = verdict.scenarios.filter(({ state }) => state !== 'passed');
-  const failures = unpassed.map(({ id, title, missed }): Failure => ({
+  const failures = unpassed.map(({ id, title, missed, result }): Failure => ({
     scenario: id,
     title,
     text: missed[0] ?? '',
+    ...(result?.violations[0]?.rule === 'invariant' && { isInvariant: true }),
   }));
   if ((verdict.cost ?? 0) > challenge.budget)
     failures.push({
@@ -45,18 +46,67 @@ export function summariseVerdict(
       text: describeCost(challenge, verdict),
       isBudget: true,
     });
-  // An overloaded design repeats calls and drops writes, so a right estimate would not match it.
+  return failures;
+}
+
+/** Undefined for an overloaded design. It repeats calls and drops writes, so a right estimate would not match it. */
+function measuredIn(
+  { parts }: SubmittedDesign,
+  verdict: ChallengeVerdict<Measurement>,
+): Quantities | undefined {
   const normal = verdict.scenarios.find(({ id, state }) => id === 'normal' && state === 'passed')?.result;
+  return normal && measureQuantities(parts, normal);
+}
+
+/** What an attempt keeps of the verdict on a submission with the learner's code. */
+export function summariseVerdict(
+  challenge: Challenge,
+  attempt: Attempt,
+  design: SubmittedDesign,
+  verdict: ChallengeVerdict<Measurement>,
+): Pick<Answer, 'design' | 'marks' | 'failures' | 'measured' | 'origin' | 'points' | 'answeredStage'> {
   const admitted = admit(challenge, design.parts).design;
   const evidence = { challenge, handlers: design.handlers ?? '', tests: verdict.scenarios };
   const points = admitted ? findCoachingPoints({ ...evidence, design: admitted }) : [];
+  const isStarter = design.handlers?.trim() === challenge.handlers?.starter.trim();
   return {
     design: fingerprintDesign(design),
     marks: verdict.marks,
-    failures,
-    measured: normal && measureQuantities(design.parts, normal),
+    failures: failuresOf(challenge, verdict),
+    measured: measuredIn(design, verdict),
     origin: originOf(attempt, design),
     points: ownPoints(attempt, design, points),
+    answeredStage: isStarter ? undefined : currentStage(attempt),
+  };
+}
+
+/** What an attempt keeps of the verdict on an approach to the question with this index. */
+export function summariseRun(
+  challenge: Challenge,
+  approach: Approach,
+  index: number,
+  design: SubmittedDesign,
+  verdict: ChallengeVerdict<Measurement>,
+): Pick<
+  ApproachRun,
+  'approach' | 'say' | 'tradeOff' | 'isSound' | 'design' | 'isPassed' | 'failure' | 'measured' | 'parts'
+> {
+  const isPassed = countStages(verdict.marks) > index;
+  const failures = failuresOf(challenge, verdict);
+  // Of several failures, the one that the trade-off explains.
+  const explained = failures.find(
+    ({ scenario, isBudget }) => approach.fails === (isBudget ? 'budget' : scenario),
+  );
+  return {
+    approach: approach.id,
+    say: approach.say,
+    tradeOff: approach.tradeOff,
+    isSound: isSound(approach),
+    design: fingerprintDesign(design),
+    isPassed,
+    failure: explained ?? failures[0],
+    measured: measuredIn(design, verdict),
+    parts: isPassed ? design.parts : undefined,
   };
 }
 
@@ -129,6 +179,12 @@ export function answerToMarkAgainst(attempt: Attempt): Answer | undefined {
   return passed ?? unaided ?? attempt.answers.find(passesNormalLoad);
 }
 
+/** The same at the whiteboard: the run that passed the question about scale, or else the last that was measured. */
+export function runToMarkAgainst({ decisions = [] }: Attempt): ApproachRun | undefined {
+  const measured = decisions.flatMap(({ runs }) => runs).filter((run) => run.measured);
+  return measured.find(({ isPassed }) => isPassed) ?? measured.at(-1);
+}
+
 /** Includes the budget. */
 function passesNormalLoad({ measured, failures }: Answer): boolean {
   return measured !== undefined && failures.every(({ scenario }) => scenario !== 'normal');
@@ -138,7 +194,7 @@ function passesNormalLoad({ measured, failures }: Answer): boolean {
 export function markEstimates(attempt: Attempt): MarkedEstimate[] {
   if (phaseOf(attempt) <= phases.estimates) return [];
   const estimates = estimatesOf(attempt);
-  const measured = answerToMarkAgainst(attempt)?.measured;
+  const { measured } = runToMarkAgainst(attempt) ?? answerToMarkAgainst(attempt) ?? {};
   const names = ['load', 'storage', 'cost'] as const;
   return names.map((name) => ({
     name,
@@ -147,24 +203,31 @@ export function markEstimates(attempt: Attempt): MarkedEstimate[] {
   }));
 }
 
+/** The phases of the questions that were asked, and were not passed at the first try. */
+function troubledPhases(attempt: Attempt, stages: readonly ChallengeStage[]): number[] {
+  if (attempt.decisions)
+    return attempt.decisions.flatMap(({ runs }, index) =>
+      runs[0]?.isPassed ? [] : phaseOfStage(stages, index),
+    );
+  const unanswered: StageOutcome['state'][] = ['not-passed', 'skipped', 'supplied'];
+  return stageOutcomes(attempt, stages)
+    .filter(({ state, failures }) => unanswered.includes(state) || failures.length > 0)
+    .map(({ phase }) => phase);
+}
+
 /** The skills in which a finished attempt had trouble, in the order of the interview. */
 export function weakSkills(
   attempt: Attempt,
   stages: readonly ChallengeStage[],
   questions: readonly ClarifyingQuestion[] = [],
 ): InterviewSkill[] {
-  const outcomes = stageOutcomes(attempt, stages);
-  const unanswered: StageOutcome['state'][] = ['not-passed', 'skipped', 'supplied'];
-  const troubled = outcomes.filter(
-    ({ state, failures }) => unanswered.includes(state) || failures.length > 0,
-  );
-  const hadTroubleIn = (phase: number): boolean => troubled.some((outcome) => outcome.phase === phase);
+  const troubled = troubledPhases(attempt, stages);
   const isWeak: Record<InterviewSkill, boolean> = {
-    timing: attempt.countedMs >= interviewMinutes * minuteMs,
+    timing: attempt.countedMs >= plannedMsOf(attempt),
     requirements: attempt.asked !== undefined && reviewQuestions(questions, attempt).missed.length > 0,
     estimates: markEstimates(attempt).some(({ outcome }) => outcome && outcome.grade !== 'close'),
-    scaling: hadTroubleIn(phases.scaling),
-    failures: hadTroubleIn(phases.failures),
+    scaling: troubled.includes(phases.scaling),
+    failures: troubled.includes(phases.failures),
   };
   const skills = Object.keys(isWeak) as InterviewSkill[];
   return skills.filter((skill) => isWeak[skill]);

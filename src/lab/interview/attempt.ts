@@ -1,7 +1,7 @@
 /** One attempt at a mock interview, as it is stored, and the events that change it. */
 import { countStages, interviewMinutes } from '../../domain/course/challenge.ts';
 import { z } from '../../domain/zod.ts';
-import type { ChallengeStage } from '../challenge/schema.ts';
+import type { Challenge, ChallengeStage } from '../challenge/schema.ts';
 import { coachingPointSchema } from './coaching-point.ts';
 
 /** The indexes of the steps in `interview-plan.ts`. */
@@ -19,6 +19,7 @@ const failureSchema = z.object({
   title: z.string(),
   text: z.string(),
   isBudget: z.boolean().optional().describe('it is about the cost at the normal load, not the objectives'),
+  isInvariant: z.boolean().optional().describe('the data was wrong'),
 });
 
 const answerSchema = z.looseObject({
@@ -33,6 +34,7 @@ const answerSchema = z.looseObject({
     .optional()
     .describe('set if it is a design from the interviewer, or was made after the learner had taken one'),
   points: z.array(coachingPointSchema).optional(),
+  answeredStage: z.int().optional().describe('the index of its question, unless its code was the starter’s'),
 });
 /** A judged submission. */
 export type Answer = z.infer<typeof answerSchema>;
@@ -50,7 +52,42 @@ const skipSchema = z.looseObject({
   supplied: suppliedDesignSchema.optional(),
 });
 
+/** It has the approach's texts, so that a report outlasts a change of the questions. */
+const approachRunSchema = z.looseObject({
+  elapsedMs: z.number(),
+  approach: z.string().describe('its ID'),
+  say: z.string(),
+  tradeOff: z.string(),
+  isSound: z.boolean().describe('the approach passes with the interviewer’s sizes'),
+  design: z.string().describe('a fingerprint of the components and the handlers'),
+  isPassed: z.boolean(),
+  isRepeat: z.boolean().describe('it had the interviewer’s sizes, after a lucky pass with the learner’s'),
+  failure: failureSchema.optional(),
+  measured: quantitiesSchema.optional().describe('set if the design met the objectives at the normal load'),
+  parts: z.record(z.string(), z.record(z.string(), z.unknown())).optional().describe('set if it passed'),
+});
+/** A judged run of an approach at the whiteboard. */
+export type ApproachRun = z.infer<typeof approachRunSchema>;
+
+const decisionSchema = z.looseObject({
+  stage: z.string().describe('its ID'),
+  notes: z.string(),
+  sketch: z.string().optional().describe('the design file, once the approaches have been shown'),
+  soundShare: z.number().optional().describe('the share of those approaches that work'),
+  selected: z.string().optional().describe('the ID of the approach on the canvas'),
+  runs: z.array(approachRunSchema),
+  hasTakenSizes: z.boolean().optional().describe('the learner has asked for the interviewer’s sizes'),
+  isComparing: z.boolean().optional().describe('the learner has left the canvas after passing'),
+});
+/** The learner's work on one question at the whiteboard. */
+export type Decision = z.infer<typeof decisionSchema>;
+
+const modeSchema = z.enum(['whiteboard', 'code']);
+export type InterviewMode = z.infer<typeof modeSchema>;
+
 const attemptSchema = z.looseObject({
+  mode: modeSchema.optional().describe('set if the challenge had questions for the whiteboard'),
+  plannedMs: z.number().optional().describe('`allowedMs` without extra time; by default, 45 minutes'),
   startedAt: z.number().min(0).max(8e15),
   allowedMs: z.number(),
   countedMs: z.number().describe('the time that was used before `runningSince`'),
@@ -64,6 +101,7 @@ const attemptSchema = z.looseObject({
   isBriefed: z.boolean().optional().describe('the learner has finished asking, and has seen the brief'),
   assumptions: z.record(z.string(), z.string()).describe('the inputs of the estimates, as typed'),
   answers: z.array(answerSchema),
+  decisions: z.array(decisionSchema).optional().describe('at the whiteboard: one for each question so far'),
   skips: z.array(skipSchema).optional().describe('the questions that the learner left without passing them'),
   levels: z.record(z.string(), z.string()).describe('the learner’s own rating in each area of the rubric'),
   finalDesign: z.string().optional().describe('the design file, once the interview has ended'),
@@ -82,10 +120,11 @@ export function parseAttempts(text = '[]'): Attempt[] | undefined {
   }
 }
 
-export function startAttempt(now: number): Attempt {
+export function startAttempt(now: number, minutes = interviewMinutes): Attempt {
   return {
     startedAt: now,
-    allowedMs: interviewMinutes * minuteMs,
+    plannedMs: minutes * minuteMs,
+    allowedMs: minutes * minuteMs,
     countedMs: 0,
     runningSince: now,
     phaseStartsMs: [0],
@@ -95,6 +134,8 @@ export function startAttempt(now: number): Attempt {
     levels: {},
   };
 }
+
+export const plannedMsOf = ({ plannedMs }: Attempt): number => plannedMs ?? interviewMinutes * minuteMs;
 
 export const isFinished = (attempt: Attempt): boolean => attempt.finalDesign !== undefined;
 
@@ -189,3 +230,23 @@ export function addAnswer(attempt: Attempt, answer: Answer, stages: readonly Cha
   const passed = countStages(answer.marks);
   return enterPhase(answered, phaseOfStage(stages, passed), answer.at);
 }
+
+/** Whether a finished attempt counts on a track. Its answers need not have passed. */
+export function countsOnTrack(attempt: Attempt, stages: readonly ChallengeStage[]): boolean {
+  const own = ownAnswers(attempt);
+  // Without questions for the whiteboard, the plan expects the learner to move on with supplied designs.
+  if (attempt.mode === undefined) return own.length > 0;
+  return stages.every((_, index) => {
+    const runs = attempt.decisions?.[index]?.runs ?? [];
+    const hasCode = own.some(
+      ({ answeredStage, marks }) => answeredStage === index || countStages(marks) > index,
+    );
+    return runs.length > 0 || hasCode;
+  });
+}
+
+const preparationMinutes = 10;
+
+/** The length of an interview with code: the requirements and the estimates, and then the whole challenge. */
+export const codingMinutes = ({ minutes }: Challenge): number =>
+  Math.max(interviewMinutes, preparationMinutes + minutes);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { elapsedMs, startAttempt, type Attempt } from './attempt.ts';
-import { askQuestion, isUseful, reviewQuestions, shuffleQuestions } from './script.ts';
+import { askQuestion, isUseful, reviewQuestions, shuffleFor } from './script.ts';
 
 const texts = { ask: '', answer: '', why: '' };
 const questions = [
@@ -31,7 +31,7 @@ it('takes no question once the learner has seen the brief', () => {
 
 it('puts a useful question in each position about equally often', () => {
   const orders = Array.from({ length: 400 }, (_, minute) =>
-    shuffleQuestions(questions, startAttempt(Date.UTC(2027, 0, 4, 9, minute))).map(isUseful),
+    shuffleFor(questions, startAttempt(Date.UTC(2027, 0, 4, 9, minute))).map(isUseful),
   );
   for (const position of questions.keys()) {
     const share = orders.filter((order) => order[position]).length / orders.length;

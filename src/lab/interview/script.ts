@@ -48,12 +48,12 @@ export const questionLimit = (questions: readonly ClarifyingQuestion[]): number 
   questions.filter(isUseful).length + 1;
 
 /** The order differs between attempts, and stays the same within one. */
-export function shuffleQuestions(
-  questions: readonly ClarifyingQuestion[],
+export function shuffleFor<Item extends { id: string }>(
+  items: readonly Item[],
   { startedAt }: Attempt,
-): ClarifyingQuestion[] {
-  const rank = ({ id }: ClarifyingQuestion): number => parseInt(fingerprint({ [id]: String(startedAt) }), 36);
-  return questions.toSorted((a, b) => rank(a) - rank(b));
+): Item[] {
+  const rank = ({ id }: Item): number => parseInt(fingerprint({ [id]: String(startedAt) }), 36);
+  return items.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Changes nothing if the question has been asked, or if the interviewer takes no more. */

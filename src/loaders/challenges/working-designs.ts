@@ -14,8 +14,15 @@ const formatCode = cachedInBuild(async (code: string): Promise<string> => {
 });
 
 /** An open assignment withholds even its impostors, which are most of a solution. */
-export const suppliesDesigns = (challenge: Challenge): boolean =>
+const mayPublishDesigns = (challenge: Challenge): boolean =>
   kindOfChallenge(challenge) === 'design' && challenge.assignment !== 'open';
+
+export const publishesWhiteboard = ({ challenge, whiteboard }: LoadedChallenge): boolean =>
+  mayPublishDesigns(challenge) && whiteboard !== undefined;
+
+/** Only an interview without questions for the whiteboard supplies working designs. */
+export const suppliesDesigns = ({ challenge, whiteboard }: LoadedChallenge): boolean =>
+  mayPublishDesigns(challenge) && whiteboard === undefined;
 
 /** For each stage: the design that `interview.yaml` names, or else the first reference. */
 export function workingDesignsOf(loaded: LoadedChallenge): Promise<WorkingDesign[]> {

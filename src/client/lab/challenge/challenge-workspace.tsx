@@ -130,6 +130,7 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
   const backLabel = isReview ? 'Back to the review' : 'Back to the diagnosis';
   const investigationMenu =
     challenge.investigation && onInvestigate ? [{ label: backLabel, run: onInvestigate }] : [];
+  const needsHandIn = challenge.assignment !== undefined && !interviewer;
   const handInMenu = interviewer ? [] : [{ label: 'Hand in…', run: files.handIn }];
   const onSubmit = (): void => {
     if (isLoading || isJudging) return;
@@ -219,13 +220,13 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
           <>
             <button
               type="button"
-              class={challenge.assignment || isPassed ? 'button' : 'button button-main'}
+              class={needsHandIn || isPassed ? 'button' : 'button button-main'}
               aria-disabled={isLoading || isJudging}
               onClick={onSubmit}
             >
               Submit
             </button>
-            {challenge.assignment && (
+            {needsHandIn && (
               <button type="button" class="button button-main" onClick={files.handIn}>
                 Hand in…
               </button>

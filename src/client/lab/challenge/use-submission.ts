@@ -8,6 +8,7 @@ import { judgeSubmission } from '../../../lab/challenge/judge-submission.ts';
 import { normalScenario, type ScenarioVerdict, type ChallengeVerdict } from '../../../lab/challenge/judge.ts';
 import type { Scenario } from '../../../lab/challenge/schema.ts';
 import type { Measurement, RunConfig } from '../../../lab/engine/measure.ts';
+import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { loadSandbox } from '../runner/sandbox-runner.ts';
 import { loadWorker } from '../runner/worker-runner.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
@@ -57,6 +58,13 @@ async function restoreSubmission(
   return { ...judged, scenarios, finished, progress };
 }
 
+/** `sheet` is the saved design by default. */
+type SubmitDesign = (
+  own: LearnerKatas,
+  maxStages?: number,
+  sheet?: Sheet,
+) => Promise<ChallengeVerdict<Measurement>>;
+
 /** Judges the learner's design on request, and stores the verdict. Until then, it has the stored verdict. */
 export function useSubmission(
   page: ChallengePage,
@@ -64,7 +72,7 @@ export function useSubmission(
   kit: HandlerKit | undefined,
 ): {
   submission: ChallengeSubmission | undefined;
-  submit: (own: LearnerKatas, maxStages?: number) => Promise<void>;
+  submit: SubmitDesign;
 } {
   const { challenge, judgeId } = page;
   const [submission, setSubmission] = useState<ChallengeSubmission>();
@@ -100,13 +108,15 @@ export function useSubmission(
     [],
   );
 
-  const submit = async (katas: LearnerKatas, maxStages?: number): Promise<void> => {
+  const submit: SubmitDesign = async (katas, maxStages, sheet = saved.whole()) => {
     const { running } = katas;
-    const sheet = saved.whole();
     const submitted = { sheet, own: fingerprintsOf(katas), earlier: saved.marks };
     setSubmission({ ...submitted, scenarios: [], finished: [], progress: {} });
-    const end = (state: ChallengeVerdict['state'], problems: string[] = []): void =>
-      update(() => ({ verdict: { state, problems, scenarios: [], marks: [] } }));
+    const end = (state: ChallengeVerdict['state'], problems: string[] = []): ChallengeVerdict<never> => {
+      const empty = { state, problems, scenarios: [], marks: [] };
+      update(() => ({ verdict: empty }));
+      return empty;
+    };
     const tooLarge = sizeProblem(challenge, sheet);
     if (tooLarge) return end('rejected', [tooLarge]);
     const load = async () => (await Promise.all([prepare(), running.length > 0 && loadSandbox()]))[0];
@@ -134,6 +144,7 @@ export function useSubmission(
     const storing = saved.record(sheet, judged.verdict, { at: judgedAt.current, judgeId, packed, failed });
     await Promise.race([storing, new Promise((resolve) => setTimeout(resolve, storageWaitMs))]);
     update(() => judged);
+    return judged.verdict;
   };
   return { submission, submit };
 }

@@ -8,7 +8,7 @@ import {
   questionLimit,
   questionSeconds,
   reviewQuestions,
-  shuffleQuestions,
+  shuffleFor,
   type ClarifyingQuestion,
   type QuestionReview,
 } from '../../../lab/interview/script.ts';
@@ -36,7 +36,7 @@ export function Clarification({ script: { opening, questions }, attempt, onChang
         seconds of your time. Choose those whose answers could change your design.
       </p>
       <ul>
-        {shuffleQuestions(questions, attempt).map(({ id, ask, answer }) => (
+        {shuffleFor(questions, attempt).map(({ id, ask, answer }) => (
           <li key={id} data-asked={asked.includes(id)}>
             <button
               type="button"

@@ -19,7 +19,7 @@ export function InterviewClock({ attempt, onChange }: StepProps) {
   const step = plan[phaseOf(attempt)];
   const endSeconds = (step?.to ?? interviewMinutes) * 60;
   // The plan has no time for code, so a learner who writes it is not late.
-  const hasCode = phaseOf(attempt) >= phases.dataModel;
+  const hasCode = attempt.mode !== 'whiteboard' && phaseOf(attempt) >= phases.dataModel;
   const isLate = !hasCode && ms / 1_000 > endSeconds;
   return (
     <div class="interview-clock">

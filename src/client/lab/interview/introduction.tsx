@@ -1,7 +1,14 @@
 /** The screens on which the clock does not run: before an interview, and during a break. */
 import { interviewMinutes } from '../../../domain/course/challenge.ts';
 import { Button } from '../../../figures/parts/button.tsx';
-import { elapsedMs, extraMinutes, isTimeUp, type Attempt } from '../../../lab/interview/attempt.ts';
+import {
+  codingMinutes,
+  elapsedMs,
+  extraMinutes,
+  isTimeUp,
+  type Attempt,
+  type InterviewMode,
+} from '../../../lab/interview/attempt.ts';
 import { formatElapsed, plan } from './interview-clock.tsx';
 import type { InterviewPage } from './page-data.ts';
 
@@ -10,7 +17,7 @@ const tasks = [
   'Find out what the system must do, and note what matters most.',
   'Estimate the database load, the storage and the cost.',
   'Draw the components.',
-  'Define the tables, and explain what each request reads and writes.',
+  'Decide what each request reads and writes.',
   'Handle the full traffic within the budget.',
   'Answer the interviewer’s questions about faults.',
 ];
@@ -18,36 +25,31 @@ const tasks = [
 interface IntroductionProps {
   page: InterviewPage;
   /** Undefined until storage has been read. */
-  onStart: (() => Promise<void>) | undefined;
+  onStart: ((mode: InterviewMode | undefined) => Promise<void>) | undefined;
   /** Returns to the report of an earlier attempt. */
   onBack: (() => void) | undefined;
 }
 
 export function Introduction({ page, onStart, onBack }: IntroductionProps) {
-  const { minutes } = page.challenge;
+  const hasWhiteboard = page.whiteboardUrl !== undefined;
+  const otherMode = page.asks && 'code';
+  const mainMode = hasWhiteboard ? 'whiteboard' : otherMode;
   return (
     <section>
-      <p>
-        You have {interviewMinutes} minutes and an empty canvas. The interviewer asks the next question when
-        your design has passed the last one, or when you choose to move on. At the end, you get a report.
-      </p>
-      <p>
-        <strong>The plan below is for a whiteboard, and has no time for debugging.</strong> Passing every
-        question with code of your own takes about {minutes} minutes after the estimates, and you can take
-        extra time. To keep to the plan, draw and explain your answer, and then{' '}
-        {page.workingDesignsUrl === undefined
-          ? 'skip to the next question'
-          : 'move on with a working design from the interviewer'}
-        .
-      </p>
+      <Task page={page} />
       <p>
         <strong>Speaking is not assessed.</strong> It counts in a real interview, so think aloud anyway, and
         record yourself or ask a friend to listen.
       </p>
       <p class="interview-actions needs-script">
-        <Button main disabled={!onStart} onPress={() => void onStart?.()}>
+        <Button main disabled={!onStart} onPress={() => void onStart?.(mainMode)}>
           Start the interview
         </Button>
+        {hasWhiteboard && (
+          <Button disabled={!onStart} onPress={() => void onStart?.('code')}>
+            Start with code ({codingMinutes(page.challenge)} minutes)
+          </Button>
+        )}
         {onBack && <Button onPress={onBack}>Back to the report</Button>}
       </p>
       <noscript>
@@ -61,11 +63,56 @@ export function Introduction({ page, onStart, onBack }: IntroductionProps) {
         ))}
       </ol>
       <p class="soft">
-        On a track, the interview counts if you submit a design of your own, even one that fails. Unless you
-        pause it, the clock also runs while this page is closed. Your work on the challenge without a clock is
-        saved separately.
+        On a track, the interview counts{' '}
+        {page.asks
+          ? 'once you have answered every question'
+          : 'if you submit a design of your own, even one that fails'}
+        . Unless you pause it, the clock also runs while this page is closed. Your work on the challenge
+        without a clock is saved separately.
       </p>
     </section>
+  );
+}
+
+/** What the learner is about to do, and how long it takes. */
+function Task({ page }: { page: InterviewPage }) {
+  const { minutes } = page.challenge;
+  if (page.whiteboardUrl !== undefined)
+    return (
+      <>
+        <p>
+          You have {interviewMinutes} minutes at a whiteboard, and write no code. For each of the
+          interviewer’s {page.stageFacts.length} questions, you sketch your answer, choose an approach and
+          size it. A simulator runs your choice. If it fails, you hear what happened, and decide again. The
+          report counts your first choices.
+        </p>
+        <p>If you start with code instead, you build each answer yourself, with handlers in TypeScript.</p>
+      </>
+    );
+  if (page.asks)
+    return (
+      <p>
+        This design is an assignment, so the interviewer has no approaches for you to choose from. You build
+        each answer yourself, with handlers in TypeScript, and have {codingMinutes(page.challenge)} minutes.
+        The plan below is for a whiteboard, without code.
+      </p>
+    );
+  return (
+    <>
+      <p>
+        You have {interviewMinutes} minutes and an empty canvas. The interviewer asks the next question when
+        your design has passed the last one, or when you choose to move on. At the end, you get a report.
+      </p>
+      <p>
+        <strong>The plan below is for a whiteboard, and has no time for debugging.</strong> Passing every
+        question with code of your own takes about {minutes} minutes after the estimates, and you can take
+        extra time. To keep to the plan, draw and explain your answer, and then{' '}
+        {page.workingDesignsUrl === undefined
+          ? 'skip to the next question'
+          : 'move on with a working design from the interviewer'}
+        .
+      </p>
+    </>
   );
 }
 
@@ -84,7 +131,7 @@ export function Stopped({ attempt, onResume, onEnd }: StoppedProps) {
         {isOver ? 'Time is up' : `Paused at ${formatElapsed(elapsedMs(attempt, now))}`}
       </h2>
       <p>
-        The report covers the designs that you have submitted.
+        The report covers the designs that have run.
         {isOver && ' If you continue, it also shows the extra time.'}
       </p>
       <p class="interview-actions">

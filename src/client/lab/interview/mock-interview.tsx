@@ -19,6 +19,10 @@ import { EstimatesForm, RequirementsForm } from './preparation.tsx';
 import { Questions } from './questions.tsx';
 import { Reports } from './reports.tsx';
 import { useClock, useInterview } from './use-interview.ts';
+import { openBoard } from './whiteboard/board.ts';
+import { Comparison } from './whiteboard/comparison.tsx';
+import { useQuestions } from './whiteboard/use-questions.ts';
+import { Whiteboard } from './whiteboard/whiteboard.tsx';
 import './interview.css';
 
 interface MockInterviewProps {
@@ -36,6 +40,8 @@ type Screen =
   | 'requirements'
   | 'estimates'
   | 'questions'
+  | 'whiteboard'
+  | 'comparison'
   | 'stopped'
   | 'report';
 
@@ -47,7 +53,9 @@ function screenOf(attempt: Attempt, now: number, hasScript: boolean): Screen {
   if (attempt.runningSince === undefined || isTimeUp(attempt, now)) return 'stopped';
   if (isClarifying) return 'clarification';
   if (phaseOf(attempt) === phases.requirements) return 'requirements';
-  return phaseOf(attempt) === phases.estimates ? 'estimates' : 'questions';
+  if (phaseOf(attempt) === phases.estimates) return 'estimates';
+  if (attempt.mode !== 'whiteboard') return 'questions';
+  return attempt.decisions?.at(-1)?.isComparing ? 'comparison' : 'whiteboard';
 }
 
 /** A design from an empty canvas, taken against the clock. */
@@ -63,6 +71,15 @@ export function MockInterview({ page, position, children }: MockInterviewProps) 
   useLayoutEffect(() => setRetaking(false), [attempt?.startedAt]);
   useFocusOnChange(saved.code && screen);
 
+  const { questions, status } = useQuestions(page.whiteboardUrl, attempt);
+  const board = attempt && questions && openBoard(page, interview, attempt, questions);
+  if (board && screen === 'whiteboard')
+    return (
+      <Whiteboard key={board.index} board={board}>
+        {children}
+      </Whiteboard>
+    );
+
   if (attempt && screen === 'questions')
     return (
       <Questions page={page} interview={interview} attempt={attempt}>
@@ -72,15 +89,17 @@ export function MockInterview({ page, position, children }: MockInterviewProps) 
 
   const step = attempt && { attempt, onChange: interview.changerOf(attempt) };
   const isPreparing = screen === 'requirements' || screen === 'estimates';
-  const isTimed = isPreparing || screen === 'clarification';
+  const isAtWhiteboard = screen === 'whiteboard' || screen === 'comparison';
+  const isTimed = isPreparing || isAtWhiteboard || screen === 'clarification';
   return (
-    <div class="challenge interview" data-screen={screen}>
+    <div class="challenge interview" data-screen={screen} data-mode={attempt?.mode}>
       <header>
         <h1 tabIndex={-1}>Mock interview: {challenge.title}</h1>
         {step && isTimed && <InterviewClock {...step} />}
       </header>
       <div role="status">
         <SavedDesignNotices saved={saved} onDownload={() => downloadDesign(challenge, saved)} />
+        {isAtWhiteboard && status && <Notice>{status}</Notice>}
         {!attempts && (
           <Notice>
             The record of your interviews is damaged. If you start a new one, the last design is kept with
@@ -117,6 +136,7 @@ export function MockInterview({ page, position, children }: MockInterviewProps) 
           )}
         </div>
       )}
+      {board && screen === 'comparison' && <Comparison board={board} />}
       {step && screen === 'stopped' && (
         <Stopped attempt={step.attempt} onResume={() => step.onChange(resume)} onEnd={interview.end} />
       )}
@@ -135,7 +155,10 @@ function useFocusOnChange(screen: Screen | undefined): void {
     previous.current = screen;
     if (isLoading) return;
     scrollTo(0, 0);
-    const hasOwnHeading = screen === 'briefing' || screen === 'estimates' || screen === 'stopped';
-    document.querySelector<HTMLElement>(hasOwnHeading ? '#interview-step' : '.challenge h1')?.focus();
+    const ownHeading = document.getElementById(
+      screen === 'whiteboard' ? 'interview-question' : 'interview-step',
+    );
+    const heading = ownHeading ?? document.querySelector<HTMLElement>('.challenge h1');
+    heading?.focus();
   }, [screen]);
 }

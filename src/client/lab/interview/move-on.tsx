@@ -5,7 +5,7 @@ import type { WorkingDesign } from '../../../lab/interview/working-design.ts';
 import type { Interview } from './use-interview.ts';
 
 interface MoveOnProps {
-  /** Undefined while the designs are withheld. */
+  /** Undefined if the interviewer supplies no designs. */
   url: string | undefined;
   /** The index of the current question. */
   stage: number;
@@ -30,9 +30,7 @@ export function MoveOn({ url, stage, interview }: MoveOnProps) {
   return (
     <details class="challenge-fold">
       <summary>Stuck, or short of time? Move on</summary>
-      {url === undefined ? (
-        <p>This design is an assignment, so the interviewer cannot give you a working one.</p>
-      ) : (
+      {url !== undefined && (
         <>
           <p>
             The interviewer can give you a design that passes this question. The report will say so, and your

@@ -22,7 +22,11 @@ export interface InterviewPage extends ChallengePage {
   challengeUrl: string;
   /** Without one, the interview begins with the brief. */
   script: PageScript | undefined;
-  /** Undefined while the designs are withheld. */
+  /** For each stage: the interviewer's question. Undefined if the challenge has none for the whiteboard. */
+  asks: string[] | undefined;
+  /** Undefined without `asks`, and while the designs are withheld. */
+  whiteboardUrl: string | undefined;
+  /** Undefined with `asks`, and while the designs are withheld. */
   workingDesignsUrl: string | undefined;
   traffic: FactItem[];
   /** For each stage: what a brief would say about its scenarios. */

@@ -3,7 +3,6 @@ import { useEffect } from 'preact/hooks';
 import { countStages } from '../../../domain/course/challenge.ts';
 import { Button } from '../../../figures/parts/button.tsx';
 import type { ChallengeStage } from '../../../lab/challenge/schema.ts';
-import { markEstimates } from '../../../lab/interview/assessment.ts';
 import { currentStage, enterPhase, phaseOf, phases, type Attempt } from '../../../lab/interview/attempt.ts';
 import { ChallengeWorkspace } from '../challenge/challenge-workspace.tsx';
 import { useSettled } from '../challenge/use-saved-design.ts';
@@ -11,7 +10,7 @@ import { kit } from '../handlers/kit.ts';
 import { InterviewClock } from './interview-clock.tsx';
 import { MoveOn } from './move-on.tsx';
 import type { InterviewPage } from './page-data.ts';
-import { quantities } from './preparation.tsx';
+import { EstimatesReminder, TestFacts } from './question-facts.tsx';
 import type { Interview } from './use-interview.ts';
 
 interface QuestionsProps {
@@ -41,10 +40,7 @@ export function Questions({ page, interview, attempt, children }: QuestionsProps
   }, [hasLeftDiagram]);
 
   const stage = stages[index];
-  const estimates = markEstimates(attempt).map(({ name, estimate }) => {
-    const { title, format } = quantities[name];
-    return `${title.toLowerCase()} ${format(estimate)}`;
-  });
+  const ask = page.asks?.[index];
   const moveOn = stage && (
     <MoveOn key={index} url={page.workingDesignsUrl} stage={index} interview={interview} />
   );
@@ -58,17 +54,19 @@ export function Questions({ page, interview, attempt, children }: QuestionsProps
       </h2>
       {stage ? (
         <>
-          <blockquote>{kit.message(stage.about)}</blockquote>
+          <blockquote>{kit.message(ask ?? stage.about)}</blockquote>
           <p class="soft">
             {stage.scenarios.includes('normal') &&
               'These are now the brief’s rates, for which you estimated. '}
             Say your answer aloud, build it, and submit.
           </p>
-          {page.stageFacts[index]?.map(({ title, sentences }) => (
-            <p key={title}>
-              <strong>{title}.</strong> {kit.message(sentences.join(' '))}
-            </p>
-          ))}
+          <TestFacts facts={page.stageFacts[index]} />
+          {ask !== undefined && (
+            <details class="challenge-fold">
+              <summary>The task as the challenge states it</summary>
+              <p>{kit.message(stage.about)}</p>
+            </details>
+          )}
           {moveOn}
         </>
       ) : (
@@ -79,7 +77,7 @@ export function Questions({ page, interview, attempt, children }: QuestionsProps
           </Button>
         </>
       )}
-      <p class="soft">Your estimates: {estimates.join(', ')}.</p>
+      <EstimatesReminder attempt={attempt} />
     </section>
   );
   const clock = <InterviewClock attempt={attempt} onChange={onChange} />;

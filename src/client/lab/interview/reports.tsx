@@ -14,8 +14,10 @@ import { Notice } from '../../ui/notice.tsx';
 import { filesOf } from '../challenge/open-design.ts';
 import { NextStepLink } from '../challenge/results-panel.tsx';
 import type { InterviewPage } from './page-data.ts';
-import { dateFormat, Report } from './report.tsx';
+import { dateFormat } from './report-sections.tsx';
+import { Report } from './report.tsx';
 import type { Interview } from './use-interview.ts';
+import { WhiteboardReport } from './whiteboard/whiteboard-report.tsx';
 
 interface ReportsProps {
   page: InterviewPage;
@@ -33,7 +35,9 @@ export function Reports({ page, interview, onRetake }: ReportsProps) {
 
   const { finalDesign = '' } = attempt;
   const ownDesign = ownDesignFile(attempt);
-  const isOwn = !hasSuppliedCode(splitDesign(page.challenge, ownDesign));
+  const isWhiteboard = attempt.mode === 'whiteboard';
+  const ShownReport = isWhiteboard ? WhiteboardReport : Report;
+  const isOwn = !isWhiteboard && !hasSuppliedCode(splitDesign(page.challenge, ownDesign));
   const download = (): void => downloadFile(finalDesign, new Date(), `${page.challenge.slug}.json`);
   const keepWorking = async (): Promise<void> => {
     const isCopied = await copyToChallenge(page.challenge, ownDesign);
@@ -62,7 +66,13 @@ export function Reports({ page, interview, onRetake }: ReportsProps) {
           </select>
         )}
       </div>
-      <Report page={page} attempt={attempt} onChange={interview.changerOf(attempt)} />
+      <ShownReport page={page} attempt={attempt} onChange={interview.changerOf(attempt)} />
+      {isWhiteboard && (
+        <p class="needs-script">
+          To go deeper, <a href={page.challengeUrl}>write the handlers yourself</a>, which takes about{' '}
+          {page.challenge.minutes} minutes.
+        </p>
+      )}
       {isOwn && (
         <p class="interview-actions needs-script">
           <Button onPress={() => void keepWorking()}>Keep working on this design</Button>

@@ -2,23 +2,26 @@ import { computed } from '@preact/signals';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { openStore } from '../../../browser/storage/open-store.ts';
 import { designFileName, interviewId } from '../../../domain/course/challenge.ts';
-import { summariseVerdict } from '../../../lab/interview/assessment.ts';
+import { hasRun, summariseVerdict } from '../../../lab/interview/assessment.ts';
 import {
   addAnswer,
   attemptsFileName,
+  codingMinutes,
+  countsOnTrack,
   currentStage,
   elapsedMs,
   finish,
   isFinished,
   marksOf,
   mergeAttempts,
-  ownAnswers,
   parseAttempts,
   skipStage,
   startAttempt,
   type Attempt,
+  type InterviewMode,
 } from '../../../lab/interview/attempt.ts';
 import { originOf, summariseSupplied } from '../../../lab/interview/authorship.ts';
+import { askStage } from '../../../lab/interview/decisions.ts';
 import type { WorkingDesign } from '../../../lab/interview/working-design.ts';
 import { parseDesign, sheetOf } from '../challenge/challenge-sheet.ts';
 import { filesOf } from '../challenge/open-design.ts';
@@ -33,11 +36,11 @@ export interface Interview {
   saved: SavedDesign;
   /** Oldest first. Undefined if their file is damaged. */
   attempts: Attempt[] | undefined;
-  /** Whether an attempt with a judged submission of the learner's has ended. */
+  /** Whether an attempt that counts on a track has ended. */
   isTaken: boolean;
   changerOf: (attempt: Attempt) => ChangeAttempt;
   /** Starts another attempt, on an empty canvas. */
-  start: () => Promise<void>;
+  start: (mode: InterviewMode | undefined) => Promise<void>;
   /** Leaves the question with this index, if it is still being asked. `design` replaces the one on the canvas. */
   moveOn: (stage: number, design?: WorkingDesign) => void;
   end: () => void;
@@ -77,9 +80,12 @@ export function useInterview({ challenge, script }: InterviewPage): Interview {
     if (code) recoverReports().catch(() => undefined);
   }, [code]);
 
-  const start = async (): Promise<void> => {
+  const start: Interview['start'] = async (mode) => {
     const earlier = stored.peek();
-    const attempt: Attempt = { ...startAttempt(Date.now()), ...(script && { asked: [] }) };
+    const now = Date.now();
+    const minutes = mode === 'code' ? codingMinutes(challenge) : undefined;
+    const started: Attempt = { ...startAttempt(now, minutes), mode, ...(script && { asked: [] }) };
+    const attempt = mode === 'whiteboard' ? askStage(started, stages, 0, now) : started;
     const files = {
       ...filesOf(challenge, sheetOf(challenge, challenge.start)),
       [attemptsFileName]: JSON.stringify([...(earlier ?? []), attempt]),
@@ -118,14 +124,15 @@ export function useInterview({ challenge, script }: InterviewPage): Interview {
   };
 
   // On a track, an interview is done once it has been taken, whether or not its design passed.
-  const isTaken = attempts?.some((attempt) => isFinished(attempt) && ownAnswers(attempt).length > 0) ?? false;
+  const isTaken = attempts?.some((attempt) => isFinished(attempt) && countsOnTrack(attempt, stages)) ?? false;
   useEffect(() => {
     if (isTaken) void saved.addMarks(['solved']);
   }, [isTaken]);
 
+  // The whiteboard records its own runs, and finds the verdict that belongs to them.
+  const isWhiteboard = current?.mode === 'whiteboard';
   const record: SavedDesign['record'] = (sheet, verdict, packed) => {
-    const hasRun = verdict.state !== 'rejected' && !verdict.scenarios.some(({ isFault }) => isFault);
-    if (current && hasRun) {
+    if (current && !isWhiteboard && hasRun(verdict)) {
       const summary = summariseVerdict(challenge, current, sheet, verdict);
       changerOf(current)((attempt) => {
         const answer = { ...summary, at: packed.at, elapsedMs: elapsedMs(attempt, packed.at) };
@@ -152,7 +159,7 @@ export function useInterview({ challenge, script }: InterviewPage): Interview {
   const lastSupplied = current?.skips?.findLast(({ supplied }) => supplied)?.stage ?? -1;
   const suppliedMarks = stages.slice(0, lastSupplied + 1).map(({ id }) => `stage:${id}`);
   const marks = current ? [...new Set([...marksOf(current), ...suppliedMarks])] : [];
-  const verdict = isOwnVerdict ? saved.verdict : undefined;
+  const verdict = isOwnVerdict || isWhiteboard ? saved.verdict : undefined;
   return {
     saved: { ...saved, marks, verdict, record, recordDemand },
     attempts,

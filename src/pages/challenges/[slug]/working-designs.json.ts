@@ -3,7 +3,7 @@ import { loadChallenges, type LoadedChallenge } from '../../../loaders/challenge
 import { suppliesDesigns, workingDesignsOf } from '../../../loaders/challenges/working-designs.ts';
 
 export async function getStaticPaths() {
-  const supplying = (await loadChallenges()).filter(({ challenge }) => suppliesDesigns(challenge));
+  const supplying = (await loadChallenges()).filter(suppliesDesigns);
   return supplying.map((loaded) => ({ params: { slug: loaded.challenge.slug }, props: { loaded } }));
 }
 

@@ -1,0 +1,149 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { plural } from '../../../../domain/text.ts';
+import { Button } from '../../../../figures/parts/button.tsx';
+import { rulesOf } from '../../../../lab/challenge/rules.ts';
+import { passingRunOf } from '../../../../lab/interview/decisions.ts';
+import { sizingSettings } from '../../../../lab/interview/sizes.ts';
+import type { ComponentSize } from '../../../../lab/model/overload.ts';
+import { InlineCode } from '../../../ui/inline-code.tsx';
+import { hasBudget } from '../../challenge/design-status.ts';
+import type { Editing } from '../../editor/editing.ts';
+import type { Panes } from '../../editor/use-panes.ts';
+import { titleOf } from '../../results/labels.ts';
+import { EstimatesReminder, TestFacts } from '../question-facts.tsx';
+import type { Board } from './board.ts';
+import { FollowUp } from './follow-up.tsx';
+import type { ApproachRunner } from './use-approach-run.ts';
+
+interface QuestionPanelProps {
+  board: Board;
+  runner: ApproachRunner;
+  editing: Editing;
+  panes: Panes;
+}
+
+const maxNotesLength = 1_000;
+
+/** The interviewer's question, and below it the learner's notes or, after those, the approaches. */
+export function QuestionPanel(props: QuestionPanelProps) {
+  const { page, index, heading, question, decision, basis } = props.board;
+  const isSketching = decision.sketch === undefined;
+  const title = useRef<HTMLHeadingElement>(null);
+  // The button that ends the sketch disappears with it.
+  useLayoutEffect(() => title.current?.focus(), [isSketching]);
+  return (
+    <section class="challenge-panel interview-question" aria-labelledby="interview-question">
+      <h2 id="interview-question" tabIndex={-1} ref={title}>
+        {heading}
+      </h2>
+      {isSketching && basis.replacement && (
+        <p>
+          Your design works, but the interviewer goes on with another, which is now on the canvas: “
+          <InlineCode text={basis.replacement.say} />”
+        </p>
+      )}
+      <blockquote>
+        “<InlineCode text={question.ask} />”
+      </blockquote>
+      <details class="challenge-fold">
+        <summary>What the tests do</summary>
+        <TestFacts facts={page.stageFacts[index]} />
+      </details>
+      {isSketching ? <Sketching {...props} /> : <Choosing {...props} />}
+    </section>
+  );
+}
+
+function Sketching({ board }: QuestionPanelProps) {
+  return (
+    <>
+      <label class="whiteboard-notes">
+        Sketch your answer in the diagram, and note it here.
+        <textarea
+          rows={6}
+          maxLength={maxNotesLength}
+          value={board.decision.notes}
+          onInput={({ currentTarget }) => board.change({ notes: currentTarget.value })}
+        />
+      </label>
+      <p class="soft">Neither is assessed. Afterwards, you compare them with a design that works.</p>
+      <Button main onPress={board.finishSketch}>
+        Show the approaches
+      </Button>
+    </>
+  );
+}
+
+function Choosing(props: QuestionPanelProps) {
+  const { board, runner, panes } = props;
+  const { question, decision, selected } = board;
+  const isPassed = passingRunOf(decision) !== undefined;
+  const hasFailed = (id: string): boolean =>
+    decision.runs.findLast(({ approach }) => approach === id)?.isPassed === false;
+  return (
+    <>
+      {question.change && (
+        <blockquote>
+          “<InlineCode text={question.change} />”
+        </blockquote>
+      )}
+      <fieldset class="whiteboard-approaches" disabled={isPassed || runner.isRunning}>
+        <legend>Which approach do you take? More than one may work.</legend>
+        {question.approaches.map((approach) => (
+          <label key={approach.id}>
+            <input
+              type="radio"
+              name="approach"
+              checked={approach.id === selected?.id}
+              onChange={() => board.select(approach)}
+            />
+            <span>
+              <InlineCode text={approach.say} />{' '}
+              {hasFailed(approach.id) && <strong class="is-failed">Its last run failed.</strong>}
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      {selected && !isPassed && (
+        <>
+          <Sizes {...props} />
+          <button
+            type="button"
+            class="button button-main"
+            aria-disabled={runner.isRunning}
+            onClick={() => void runner.run()}
+          >
+            Run this design
+          </button>
+        </>
+      )}
+      <FollowUp board={board} runner={runner} onResults={() => panes.show('results')} />
+    </>
+  );
+}
+
+const units = { instances: 'instance', shards: 'shard', nodes: 'node', cores: 'core', workers: 'worker' };
+
+/** The sizes on the canvas. Each opens the settings of its component. */
+function Sizes({ board, editing }: QuestionPanelProps) {
+  const { challenge } = board.page;
+  const { design } = editing;
+  const components = Object.entries(design.parts).flatMap(([id, part]) => {
+    const settings = sizingSettings.filter((name) => rulesOf(challenge, id)?.choose[name] !== undefined);
+    const sizes = settings.map((name) => plural((part as ComponentSize)[name] ?? 1, units[name]));
+    return sizes.length > 0 ? { id, text: `${titleOf(design, id)}: ${sizes.join(' × ')}` } : [];
+  });
+  return (
+    <>
+      <p class="whiteboard-sizes">
+        <strong>Size it.</strong>
+        {components.map(({ id, text }) => (
+          <button key={id} type="button" class="challenge-task-link" onClick={() => editing.select({ id })}>
+            {text}
+          </button>
+        ))}
+      </p>
+      {hasBudget(challenge, board.index) && <EstimatesReminder attempt={board.attempt} />}
+    </>
+  );
+}

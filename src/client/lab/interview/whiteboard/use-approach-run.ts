@@ -1,0 +1,76 @@
+import { useState } from 'preact/hooks';
+import type { Parts } from '../../../../lab/challenge/schema.ts';
+import { hasRun, summariseRun } from '../../../../lab/interview/assessment.ts';
+import { elapsedMs, isFinished } from '../../../../lab/interview/attempt.ts';
+import { fingerprintDesign } from '../../../../lab/interview/authorship.ts';
+import { addRun, isLuckyPass } from '../../../../lab/interview/decisions.ts';
+import { withSizesOf } from '../../../../lab/interview/sizes.ts';
+import type { Approach } from '../../../../lab/interview/whiteboard.ts';
+import { suppliedComment } from '../../../../lab/interview/working-design.ts';
+import { sheetOf } from '../../challenge/challenge-sheet.ts';
+import { useSubmission, type ChallengeSubmission } from '../../challenge/use-submission.ts';
+import type { Sheet } from '../../editor/sheet/sheet-link.ts';
+import { kit } from '../../handlers/kit.ts';
+import type { LearnerKatas } from '../../use-learner-katas.ts';
+import type { Board } from './board.ts';
+
+export const noKatas: LearnerKatas = { offered: [], running: [], missing: [] };
+
+export interface ApproachRunner {
+  /** Only one for the current question. */
+  submission: ChallengeSubmission | undefined;
+  /** Whether that submission is the design on the canvas. */
+  isSubmitted: boolean;
+  isRunning: boolean;
+  /** Why the last press of Run has no result. */
+  problems: string[];
+  run: () => Promise<void>;
+}
+
+/** Runs the selected approach with the sizes on the canvas, and records the outcome. */
+export function useApproachRun({ page, saved, index, decision, selected, onChange }: Board): ApproachRunner {
+  const { challenge } = page;
+  const { submission: latest, submit } = useSubmission(page, saved, kit);
+  const [state, setState] = useState<'unused' | 'running' | 'done'>('unused');
+
+  const designOf = (approach: Approach, sized: Parts): Sheet => ({
+    ...sheetOf(challenge, withSizesOf(approach.parts, sized)),
+    handlers: `${suppliedComment}\n${approach.handlers}`,
+  });
+
+  const judge = async (approach: Approach, isRepeat: boolean): Promise<void> => {
+    const design = designOf(approach, isRepeat ? approach.parts : saved.sheet.parts);
+    const verdict = await submit(noKatas, index + 1, design);
+    if (!hasRun(verdict)) return;
+    if (!isRepeat && isLuckyPass(challenge, approach, index, verdict)) return judge(approach, true);
+    const summary = summariseRun(challenge, approach, index, design, verdict);
+    onChange((attempt, now) => {
+      const finished = { ...summary, isRepeat, elapsedMs: elapsedMs(attempt, now) };
+      return isFinished(attempt) ? attempt : addRun(attempt, index, finished);
+    });
+    await saved.code?.autosave.flush();
+  };
+
+  const run = async (): Promise<void> => {
+    if (!selected || state === 'running') return;
+    setState('running');
+    await judge(selected, false).finally(() => setState('done'));
+  };
+
+  const submitted = latest && fingerprintDesign(latest.sheet);
+  const isCurrent = state !== 'unused' || submitted === decision.runs.at(-1)?.design;
+  const submission = isCurrent ? latest : undefined;
+  const drawn = selected && fingerprintDesign(designOf(selected, saved.sheet.parts));
+  return {
+    submission,
+    isSubmitted: submission !== undefined && submitted === drawn,
+    isRunning: state === 'running',
+    problems: submission ? problemsOf(submission) : [],
+    run,
+  };
+}
+
+function problemsOf({ note, verdict }: ChallengeSubmission): string[] {
+  const fault = verdict?.scenarios.find(({ isFault }) => isFault);
+  return [note ?? [], verdict?.problems ?? [], fault?.missed ?? []].flat();
+}

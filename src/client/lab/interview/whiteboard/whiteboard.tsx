@@ -1,0 +1,123 @@
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { dollars } from '../../../../lab/challenge/describe.ts';
+import { passingRunOf } from '../../../../lab/interview/decisions.ts';
+import { restrictionOf, withPhysics } from '../../challenge/challenge-sheet.ts';
+import { describeSpending, hasBudget } from '../../challenge/design-status.ts';
+import { StorageNotices } from '../../../ui/storage-notices.tsx';
+import { outcomeOf, outcomeWithoutResults } from '../../challenge/outcome.ts';
+import { TestList } from '../../challenge/test-list.tsx';
+import { useOpenTest } from '../../challenge/use-open-test.ts';
+import { DesignEditor } from '../../editor/design-editor.tsx';
+import type { Editing } from '../../editor/editing.ts';
+import type { PanelTab, ShownRun } from '../../editor/editor-props.ts';
+import { inspectSheet } from '../../editor/sheet/inspect.ts';
+import type { Sheet } from '../../editor/sheet/sheet-link.ts';
+import { usePanes } from '../../editor/use-panes.ts';
+import { kit } from '../../handlers/kit.ts';
+import { InterviewClock } from '../interview-clock.tsx';
+import type { Board } from './board.ts';
+import { sizingRestriction, sizingSupport, sketchSupport } from './canvas-rules.tsx';
+import { QuestionPanel } from './question-panel.tsx';
+import { noKatas, useApproachRun } from './use-approach-run.ts';
+import './whiteboard.css';
+
+/** One question beside the canvas. `children` is the brief. */
+export function Whiteboard({ board, children }: { board: Board; children: ComponentChildren }) {
+  const { page, saved, index, decision, selected } = board;
+  const { challenge } = page;
+  const { sheet } = saved;
+  const panes = usePanes({ tab: 'question', view: 'diagram', front: 'question' });
+  const runner = useApproachRun(board);
+  const { submission, isSubmitted } = runner;
+
+  const isSketching = decision.sketch === undefined;
+  const isSizing = selected !== undefined && !runner.isRunning && !passingRunOf(decision);
+  const support = useMemo(
+    () => (isSketching ? sketchSupport(challenge) : sizingSupport(challenge)),
+    [isSketching],
+  );
+  const effective = useMemo(() => (written: Sheet) => withPhysics(challenge, written), []);
+  const inspection = useMemo(() => inspectSheet(effective(sheet)), [sheet]);
+  const stages = page.stageFacts.length;
+  const outcome = submission ? outcomeOf(submission, stages) : outcomeWithoutResults([], stages, false);
+  const test = useOpenTest({
+    page,
+    sheet,
+    inspection,
+    handlers: selected?.handlers,
+    kit,
+    onDemand: undefined,
+    own: noKatas,
+    submission,
+    outcome,
+    isSubmitted,
+    isLoading: false,
+  });
+
+  // Before the normal load has run, the canvas shows the light traffic of the first question.
+  const shownTest = test.verdict ?? submission?.finished.at(-1);
+  const measured = isSubmitted ? shownTest?.result : undefined;
+  const cost = isSubmitted ? submission?.verdict?.cost : undefined;
+  const run: ShownRun = {
+    measured,
+    moment: test.moment,
+    victims: kit.findVictims(inspection.design.parts, measured?.handlers?.stories[0]?.steps ?? []),
+    summary: undefined,
+    cost: hasBudget(challenge, index) ? describeSpending(challenge, inspection.design, cost) : undefined,
+    formatCost: dollars,
+  };
+
+  const question = (editing: Editing) => (
+    <QuestionPanel board={board} runner={runner} editing={editing} panes={panes} />
+  );
+  const results = ({ selection }: Editing) => (
+    <div class="challenge-panel challenge-verdict">
+      <h2>The last run</h2>
+      {!submission && <p>Run an approach to see its tests here.</p>}
+      <TestList
+        challenge={challenge}
+        kit={kit}
+        submission={submission}
+        outcome={outcome}
+        test={test}
+        component={selection?.to ?? selection?.id}
+        onStep={() => undefined}
+      />
+    </div>
+  );
+  const tabs: PanelTab[] = [
+    { id: 'question', title: 'Question', content: question },
+    { id: 'brief', title: 'Brief', content: children },
+    { id: 'results', title: 'Results', content: results },
+  ];
+
+  return (
+    <div class="challenge" data-stage={index + 1} data-mode="whiteboard">
+      <DesignEditor
+        sheet={sheet}
+        onChange={isSketching || isSizing ? saved.edit : undefined}
+        historyKey={isSketching ? 'sketch' : `approach ${selected?.id ?? ''}`}
+        effective={effective}
+        restriction={isSketching ? restrictionOf(challenge, sheet) : sizingRestriction(challenge, sheet)}
+        code={support}
+        run={run}
+        heading={
+          <>
+            <h1 tabIndex={-1}>{challenge.title}</h1>
+            <InterviewClock attempt={board.attempt} onChange={board.onChange} />
+          </>
+        }
+        notices={
+          <div class="challenge-notices" role="status">
+            {saved.code && <StorageNotices code={saved.code} historyName="your earlier designs" />}
+          </div>
+        }
+        panes={panes}
+        helpUrl={page.helpUrl}
+        layout="challenge"
+        tabs={tabs}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,133 @@
+import { describe, expect, it } from 'vitest';
+import { challengeWithHandlers, scenario } from '../challenge/challenge-fixture.ts';
+import { judge, type Simulate } from '../challenge/judge.ts';
+import type { Measurement } from '../engine/measure.ts';
+import { markEstimates, summariseRun, summariseVerdict, weakSkills } from './assessment.ts';
+import {
+  addAnswer,
+  countsOnTrack,
+  parseAttempts,
+  skipStage,
+  startAttempt,
+  type Attempt,
+  type Decision,
+} from './attempt.ts';
+import { addRun, askStage, basisAfter, countDecisions, isLuckyPass } from './decisions.ts';
+import { differsOnlyInSize, keepMachines, withSizesOf } from './sizes.ts';
+import type { Approach } from './whiteboard.ts';
+
+const challenge = challengeWithHandlers({}, { correct: ['launch'], scale: ['normal'], faults: ['crash'] });
+const stages = challenge.handlers?.stages ?? [];
+const scenarios = [scenario('launch'), scenario('crash')];
+const parts = { users: { calls: [{ to: 'api' }] }, api: {} };
+const sized = { ...parts, api: { instances: 3 } };
+
+const sound: Approach = { id: 'sound', say: '', tradeOff: '', parts, handlers: '' };
+const alternative = { ...sound, id: 'alternative' };
+const wrong = { ...sound, id: 'wrong', fails: 'launch' };
+
+interface Trial {
+  approach?: Approach;
+  fails?: string;
+  cost?: number;
+}
+
+function verdictOn({ fails, cost = 300 }: Trial, index: number) {
+  const simulate: Simulate<Measurement> = async ({ program }) => {
+    const met = program?.scenario !== fails;
+    return { met, judged: true, violations: [], cost, parts: {}, explanation: {} } as unknown as Measurement;
+  };
+  return judge(challenge, scenarios, sized, simulate, { maxStages: index + 1, stopAtFailure: true });
+}
+
+/** An interview with these runs for each question. */
+async function interview(...questions: Trial[][]) {
+  let attempt: Attempt = { ...startAttempt(0), mode: 'whiteboard', assumptions: { machines: '300' } };
+  for (const [index, trials] of questions.entries()) {
+    attempt = askStage(attempt, stages, index, 0);
+    for (const trial of trials) {
+      const verdict = await verdictOn(trial, index);
+      const summary = summariseRun(challenge, trial.approach ?? sound, index, { parts: sized }, verdict);
+      attempt = addRun(attempt, index, { ...summary, elapsedMs: 0, isRepeat: false });
+    }
+  }
+  return attempt as Attempt & { decisions: [Decision, ...Decision[]] };
+}
+
+it('tells a wrong approach from wrong sizes, and stores both', async () => {
+  const mistake = { approach: wrong, fails: 'launch' };
+  const attempt = await interview([mistake, mistake, {}], [{ fails: 'normal' }, { cost: 1e6 }, {}], [{}]);
+  expect(countDecisions(attempt.decisions)).toMatchObject({
+    passed: 3,
+    soundFirstChoices: 2,
+    wrongApproaches: 1,
+    wrongSizes: 2,
+  });
+  expect(weakSkills(attempt, stages)).toEqual(['scaling']);
+  expect(parseAttempts(JSON.stringify([attempt]))).toEqual([attempt]);
+});
+
+it('ignores a run that ends after the question was passed, and asks no question twice', async () => {
+  const attempt = await interview([{}, { fails: 'launch' }], []);
+  expect(attempt.decisions[0].runs).toHaveLength(1);
+  expect(askStage(attempt, stages, 1, 0)).toBe(attempt);
+});
+
+it('marks the estimates against the choice that passed at scale', async () => {
+  const attempt = await interview([{}], [{ cost: 1e6 }, { cost: 310 }], [{ cost: 450 }]);
+  expect(markEstimates(attempt).at(-1)?.outcome).toMatchObject({ measured: 310, grade: 'close' });
+});
+
+it('goes on with the learner’s sizes, or says which approach replaces theirs', async () => {
+  const question = { stage: 'correct', ask: '', approaches: [wrong, sound, alternative] };
+  const kept = await interview([{}]);
+  const replaced = await interview([{ approach: alternative }]);
+  expect(basisAfter(question, kept.decisions[0])).toEqual({ parts: sized });
+  expect(basisAfter(question, replaced.decisions[0])).toEqual({ parts, replacement: sound });
+});
+
+it('distrusts the pass of an approach that breaks an invariant, but not of one that lacked capacity', async () => {
+  const handlers = challenge.handlers && { ...challenge.handlers, invariants: { 'sold-once': '' } };
+  const strict = { ...challenge, handlers };
+  const racy = { ...wrong, rule: 'sold-once' };
+  const passed = await verdictOn({}, 0);
+  expect(isLuckyPass(strict, racy, 0, passed)).toBe(true);
+  expect(isLuckyPass(strict, racy, 1, passed)).toBe(false);
+  expect(isLuckyPass(strict, { ...wrong, rule: 'errors' }, 0, passed)).toBe(false);
+});
+
+describe('on a track', () => {
+  it('an interview at the whiteboard counts once every question has had a run', async () => {
+    expect(countsOnTrack(await interview([{}], [{}], []), stages)).toBe(false);
+    expect(countsOnTrack(await interview([{}], [{}], [{ fails: 'crash' }]), stages)).toBe(true);
+  });
+
+  it.each([
+    { mode: 'code', handlers: challenge.handlers?.starter, questions: 3, counts: false },
+    { mode: 'code', handlers: 'mine', questions: 2, counts: false },
+    { mode: 'code', handlers: 'mine', questions: 3, counts: true },
+    { mode: undefined, handlers: 'mine', questions: 1, counts: true },
+  ] as const)(
+    '$mode, with $questions failed answers: $counts',
+    async ({ mode, handlers, questions, counts }) => {
+      let attempt: Attempt = { ...startAttempt(0), mode };
+      for (let index = 0; index < questions; index += 1) {
+        const verdict = await verdictOn({ fails: 'launch' }, index);
+        const summary = summariseVerdict(challenge, attempt, { parts, handlers }, verdict);
+        attempt = addAnswer(attempt, { ...summary, at: 0, elapsedMs: 0 }, stages);
+        attempt = skipStage(attempt, stages, 0);
+      }
+      expect(countsOnTrack(attempt, stages)).toBe(counts);
+    },
+  );
+});
+
+it('takes only sizes from the canvas', () => {
+  const approach = { db: { shards: 3, cores: 4, replicas: 1 }, queue: { workers: 9 }, cache: { nodes: 2 } };
+  const canvas = { db: { cores: 2, replicas: 2 }, queue: { workers: 1 }, cdn: {} };
+  const kept = { ...approach, db: { cores: 2, replicas: 1 } };
+  expect(keepMachines(approach, canvas)).toEqual(kept);
+  expect(withSizesOf(approach, canvas)).toEqual({ ...kept, queue: { workers: 1 } });
+  expect(differsOnlyInSize(approach, kept)).toBe(true);
+  expect(differsOnlyInSize(approach, { ...approach, db: canvas.db })).toBe(false);
+});
