@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
 import type { NamedDesign } from '../../src/lab/challenge/schema.ts';
 import { isUseful, questionsOf } from '../../src/lab/interview/script.ts';
@@ -6,34 +5,16 @@ import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { axeViolations } from '../support/axe.ts';
 import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
 import { component, paletteItem, showTab } from '../support/design-editor.ts';
+import { estimate, goToCanvas, press, report, startWithCode } from '../support/interview-page.ts';
 
 const { references, interview } = await loadChallenge('pastebin');
 const reference = references.find(({ name }) => name === 'metadata-row') as NamedDesign;
 const questions = interview ? questionsOf(interview) : [];
 const path = '/challenges/pastebin/interview/';
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-const report = (page: Page) => page.getByRole('article', { name: 'Report' });
 const setMinute = (page: Page, minute: number) => page.clock.setFixedTime(Date.UTC(2027, 0, 4, 9, minute));
 
-async function estimate(page: Page): Promise<void> {
-  await page.getByLabel('Requests per second').fill('1100');
-  await page.getByLabel('Database calls per request').pressSequentially('0.05');
-  await page.getByLabel('Writes per second').fill('100');
-  await page.getByLabel('kB added per write').fill('10');
-  await page.getByLabel('Machines').fill('1500');
-  await page.getByLabel('Storage and traffic').fill('400');
-}
-
-async function goToCanvas(page: Page): Promise<void> {
-  await press(page, 'Start the interview');
-  await press(page, 'Finish asking');
-  await press(page, 'Go on to the estimates');
-  await estimate(page);
-  await press(page, 'Open the canvas');
-}
-
-test('an interview asks one question at a time, survives reloads, and ends with one page @main', async ({
+test('an interview with code asks one question at a time, survives reloads, and ends with one page', async ({
   page,
 }) => {
   test.slow();
@@ -42,7 +23,7 @@ test('an interview asks one question at a time, survives reloads, and ends with 
   await page.goto('/challenges/pastebin/');
   await page.getByRole('link', { name: 'take it as a mock interview' }).click();
   await expect(page.getByText('Speaking is not assessed.')).toBeVisible();
-  await press(page, 'Start the interview');
+  await press(page, startWithCode);
   await page.getByLabel('In your own words').fill('Never show <b>another</b> paste.');
   await setMinute(page, 4);
   await press(page, 'Finish asking');
@@ -106,7 +87,7 @@ test('an interview asks one question at a time, survives reloads, and ends with 
 
   await page.goBack();
   await press(page, 'Take it again');
-  await goToCanvas(page);
+  await goToCanvas(page, startWithCode);
   await expect(question).toContainText('Question 1');
   await expect(verdictTitle(page)).toHaveText('Not submitted yet');
   await expect(component(page, 'Users')).toBeVisible();
@@ -122,7 +103,7 @@ test('an interview asks one question at a time, survives reloads, and ends with 
 test('the clock pauses in every tab, and stops when the time is up', async ({ page, context }) => {
   await setMinute(page, 0);
   await page.goto(path);
-  await goToCanvas(page);
+  await goToCanvas(page, startWithCode);
   await paletteItem(page, 'Service').click();
   const other = await context.newPage();
   await other.goto(path);
@@ -183,41 +164,4 @@ test('the requirements are hidden until the learner has asked a limited number o
   await setMinute(page, 30);
   await press(page, 'Go on to the estimates');
   await expect(page.getByRole('timer')).toContainText('3:00 Estimates');
-});
-
-test('a learner moves on with a working design, keeps their own, and gets no credit', async ({ page }) => {
-  const question = page.locator('#interview-question');
-  const moveOn = async (way: string): Promise<void> => {
-    await page.getByText('Stuck, or short of time?').filter({ visible: true }).click();
-    await press(page, way);
-  };
-  await page.goto(path);
-  await goToCanvas(page);
-  await paletteItem(page, 'Service').click();
-  await moveOn('Take a working design');
-  await expect(question).toContainText('Question 2');
-  await expect(question).toBeFocused();
-  await page.reload();
-  await expect(component(page, 'Database')).toContainText('db.pastes');
-  await submitButton(page).click();
-  await expect(verdictTitle(page)).toHaveText('Stage 2 is not passed yet', { timeout: 90_000 });
-  await moveOn('Skip the question');
-  await expect(question).toContainText('Question 3');
-  await press(page, 'Pause or end');
-  await press(page, 'End and see the report');
-
-  await expect(report(page)).toContainText(/0 of 4 questions passed.*A supplied design answered 1 question/);
-  await expect(report(page)).toContainText('does not count on a track');
-  await expect(report(page)).toContainText('Scale it: skipped');
-  await expect(page.getByRole('list', { name: 'What to improve' })).toContainText('Service has one instance');
-  const downloading = page.waitForEvent('download');
-  await press(page, 'Download the final design');
-  const supplied = await readFile(await (await downloading).path(), 'utf8');
-
-  await press(page, 'Keep working on this design');
-  await page.waitForURL('/challenges/pastebin/');
-  await expect(component(page, 'Service')).toBeVisible();
-  await openDesignFile(page, supplied);
-  await expect(page.getByText('cannot earn marks')).toBeVisible();
-  await expect(component(page, 'Database')).toHaveCount(0);
 });

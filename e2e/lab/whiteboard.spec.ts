@@ -1,0 +1,109 @@
+import { expect, test, type Page } from '@playwright/test';
+import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
+import { axeViolations } from '../support/axe.ts';
+import { component, connection, paletteItem, setField, showTab } from '../support/design-editor.ts';
+import { goToCanvas, press, report } from '../support/interview-page.ts';
+
+const { whiteboard = [] } = await loadChallenge('pastebin');
+const approaches = whiteboard.flatMap((question) => question.approaches);
+const path = '/challenges/pastebin/interview/';
+
+const sayOf = (id: string) => approaches.find((approach) => approach.id === id)?.say ?? id;
+const choose = (page: Page, id: string) => page.getByRole('radio', { name: sayOf(id) }).check();
+const followUp = (page: Page) => page.getByRole('status', { name: 'Follow-up' });
+
+async function run(page: Page, outcome: string): Promise<void> {
+  await press(page, 'Run this design');
+  await expect(followUp(page)).toContainText(outcome, { timeout: 90_000 });
+}
+
+async function passAndGoOn(page: Page, next = 'Next question'): Promise<void> {
+  await run(page, 'It passes.');
+  await press(page, 'Compare with your sketch');
+  await press(page, next);
+}
+
+test('an interview at the whiteboard runs each choice, and reports the first ones @main', async ({
+  page,
+}) => {
+  test.slow();
+  await page.goto(path);
+  await goToCanvas(page, 'Start the interview');
+  await expect(page.locator('#interview-question')).toBeFocused();
+  await expect(page.getByRole('radio')).toHaveCount(0);
+  await paletteItem(page, 'Service').click();
+  await paletteItem(page, 'Cache').click();
+  await page.getByLabel('Sketch your answer').fill('Hash <b>the</b> text.');
+  await press(page, 'Show the approaches');
+  await choose(page, 'content-hash');
+  await run(page, 'How could that happen');
+  await page.reload();
+  await press(page, 'See the run');
+  await expect(page.getByRole('list', { name: 'Tests' })).toContainText('Launch day failed');
+  await showTab(page, 'Question');
+  expect(await axeViolations(page)).toEqual([]);
+  await choose(page, 'random-id');
+  await run(page, 'It passes.');
+  await press(page, 'Compare with your sketch');
+  await expect(page.getByRole('group', { name: 'Your sketch' })).toContainText(
+    /Hash <b>the<\/b> text.*Cache/,
+  );
+  await expect(page.getByRole('group', { name: 'The working design' })).toContainText(
+    /Trade-off.*db\.pastes/,
+  );
+  expect(await axeViolations(page)).toEqual([]);
+  await press(page, 'Next question');
+
+  await press(page, 'Show the approaches');
+  await choose(page, 'objects-and-cdn');
+  await passAndGoOn(page);
+
+  await expect(page.getByText('goes on with another')).toContainText(sayOf('metadata-row'));
+  await press(page, 'Show the approaches');
+  await choose(page, 'sync-replica');
+  await press(page, /^Service: /);
+  await setField(page, 'instances', '1');
+  await run(page, 'not with those sizes');
+  await press(page, 'Use the interviewer’s sizes');
+  await passAndGoOn(page);
+
+  await press(page, 'Show the approaches');
+  await choose(page, 'row-then-text');
+  await passAndGoOn(page, 'End and see the report');
+  await page.reload();
+  await expect(report(page)).toContainText('Your first choice was right for 3 of 4 questions.');
+  await expect(report(page)).toContainText('1 wrong approach. 1 run failed only because of the sizes.');
+  await expect(report(page)).toContainText('Sketches, notes and speaking are not assessed.');
+  // The design that was chosen for scale has no database.
+  await expect(page.getByRole('row', { name: 'Database load' })).toContainText(/55\scalls\/s\s*0\scalls/);
+  await page.goto('/progress/');
+  await expect(page.getByText('1 mock interview taken.')).toBeVisible();
+});
+
+test('only sizes can change, another tab follows, and an early end does not count', async ({
+  page,
+  context,
+}) => {
+  await page.goto(path);
+  await goToCanvas(page, 'Start the interview');
+  await press(page, 'Show the approaches');
+  await choose(page, 'random-id');
+  await connection(page, 'Service', 'Database').press('Delete');
+  await expect(page.getByText('you can change only the sizes')).toBeVisible();
+  const other = await context.newPage();
+  await other.goto(path);
+  await expect(component(other, 'Database')).toBeVisible();
+  await run(other, 'It passes.');
+  await expect(followUp(page)).toContainText('It passes.');
+  await other.close();
+  await press(page, 'Pause or end');
+  await press(page, 'End and see the report');
+  await expect(report(page)).toContainText('does not count on a track');
+
+  await press(page, 'Take it again');
+  await goToCanvas(page, 'Start the interview');
+  await expect(component(page, 'Users')).toBeVisible();
+  await expect(component(page, 'Database')).toHaveCount(0);
+  await showTab(page, 'Results');
+  await expect(page.getByText('Run an approach to see its tests')).toBeVisible();
+});
