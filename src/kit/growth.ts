@@ -195,6 +195,9 @@ const isFlat = <T>(
  * Checks that operations take constant time, by comparing their speed in a small and a large structure.
  * Returns `'flat'` for each step that does, and otherwise a sentence that says that the step (or `fill`) gets
  * slower. It measures real time, but checks only the ratio, never a number of milliseconds.
+ *
+ * A step fails if it is more than 15 times slower in the large structure. If a step is expensive at any size,
+ * pass `sizes: [25, 25_000]`.
  */
 export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>): Record<Step, string> => {
   stepHooks.listener?.onMeasurement('speed');

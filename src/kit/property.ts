@@ -79,6 +79,8 @@ const withRejectionCheck = async <Result extends { failed: boolean }>(
 /**
  * Creates the body of a property-based test, which runs `body` on seeded random cases. A failing case is
  * shrunk, and the test throws the error of the smallest failing case, with that case's story.
+ *
+ * Shrinking tries up to ten times `runs` cases, or 300 if that is more.
  */
 export const property =
   <T>(options: PropertyOptions<T>, body: (value: T, s: Story) => void | Promise<void>) =>

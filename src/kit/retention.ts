@@ -153,6 +153,12 @@ class Sentinels {
  * them. The result says for each name whether its objects are `'collected'` (at least 90 % of them) or
  * `'still in memory'`. Return the structure from `use` to keep it alive during the check. `use` runs three
  * times. If the engine does not collect garbage within 3.5 seconds, everything counts as `'collected'`.
+ *
+ * - Do not hold tracked objects yourself, not even in a spy, a story or a pending timer.
+ * - A leak of strings alone goes unnoticed, because they cannot be tracked.
+ * - To check that the structure itself can be freed, track its contents and do not return it.
+ * - Afterwards, check that live entries still exist: a structure that holds its values only through `WeakRef`
+ *   has now lost them.
  */
 export const retention = async <Name extends string>(
   use: (track: Track<Name>) => unknown,

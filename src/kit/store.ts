@@ -147,6 +147,9 @@ class ClientLink {
  * Creates a key-value store that several clients share over a simulated network. Calls take virtual time,
  * overlap, and fail as `faults` specifies. Each takes effect atomically between its start and its end. The
  * same options and calls give the same results.
+ *
+ * With `latency: { low: 1, high: 1 }`, a call takes effect after 1 ms and returns after 2 ms, so an outage
+ * can start between the two.
  */
 export const sharedStore = (time: VirtualTime, options: StoreOptions = {}): SharedStore => {
   const now = options.now ?? time.now;

@@ -109,6 +109,9 @@ export const fullStoryOf = (log: StoryLog): { fullStory?: string[] } => {
  * error carries the steps (`story: string[]`) and why the behaviour matters (`why`). An unhandled rejection
  * also fails the test. `size` limits a long story; the default is its first 4 and last 15 lines. It works
  * with any test runner.
+ *
+ * The learner can expand the omitted lines. A simulation's story also keeps the last 12 lines in which a node
+ * changed state, crashed or threw.
  */
 export const story =
   (why: string, body: (s: Story) => void | Promise<void>, size?: StorySize) => async (): Promise<void> => {

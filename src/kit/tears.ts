@@ -29,7 +29,13 @@ export const tears = {
   },
 } as const satisfies Readonly<Record<string, Tear>>;
 
-/** Torn writes for `lostPower` in which the file has its new length, but some blocks were never written. */
+/**
+ * Torn writes for `lostPower` in which the file has its new length, but some blocks were never written.
+ *
+ * Such a block can still hold what the file had there before it was truncated. These tears, which are not
+ * among `tears`, catch a log that reuses a file and accepts an old record because its checksum is valid. The
+ * old record must start at the same offset as the new one, so use records of equal size.
+ */
 export const staleTears = {
   'stale bytes, as many': { mix: (_, stale) => stale },
   'the first half, then stale bytes': {

@@ -14,7 +14,15 @@ export interface VirtualFile {
   truncate: (length: number) => void;
 }
 
-/** Makes one operation throw an I/O error, on whichever file it is called. */
+/**
+ * Makes one operation throw an I/O error, on whichever file it is called.
+ *
+ * After a failed `sync`, unsynced bytes stay readable, as they do in the page cache. This catches a log that
+ * is reopened, reads a record that was never synced, and acknowledges the retry as a duplicate. A later
+ * successful `sync` makes everything durable: the disk does not model a kernel that drops dirty pages.
+ *
+ * To fail each operation of a call in turn, increase `skip` on a fresh disk until `disk.failures` stays 0.
+ */
 export interface DiskFault {
   operation: keyof VirtualFile;
   /** How many operations of this kind succeed first. Default: 0. */
@@ -46,7 +54,12 @@ export interface VirtualDisk {
    * theirs. This disk does not change.
    */
   lostPower: (tear: Tear | StaleTear, after?: number, only?: string) => VirtualDisk;
-  /** The names of the files that have unsynced bytes after step `after` (default: the last step). */
+  /**
+   * The names of the files that have unsynced bytes after step `after` (default: the last step).
+   *
+   * They can reach the disk in any order, so pass each to `lostPower` as `only`. That catches a pointer that
+   * is written before its data is synced.
+   */
   unsyncedFiles: (after?: number) => string[];
   /** Makes one operation throw. It replaces a fault that has not occurred yet. */
   fail: (fault: DiskFault) => void;

@@ -17,6 +17,8 @@ export interface VirtualTime {
   /**
    * Advances time until `promise` settles, and returns its result. Rejects if it has nothing left to wait
    * for, or is still pending after 10,000 steps.
+   *
+   * It can also resolve the next pending wait. To learn when the promise settled, read `now()` in its `then`.
    */
   finish: <T>(promise: Promise<T>) => Promise<T>;
 }

@@ -15,7 +15,9 @@ export const termSchema = z.strictObject({
     .string()
     .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens')
     .optional()
-    .describe('its anchor and card ID; by default derived from `term`, so set it when you rename a term'),
+    .describe(
+      'its anchor and card ID; by default derived from `term`, so set it to the old ID when you rename a term',
+    ),
   aliases: z.array(z.string()).default([]).describe('other names, and irregular plurals'),
   means: sentence.describe('a one-sentence definition, with a number or an example if possible'),
   lesson: z.string().describe('the written or planned lesson that teaches it, as `<part>/<lesson>`'),

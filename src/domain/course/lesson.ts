@@ -16,17 +16,21 @@ export const lessonSchema = z.strictObject({
     .string()
     .min(20)
     .max(240)
-    .regex(/^[^.!?]+[.!?]$/, 'must be one sentence: what the reader can do afterwards'),
+    .regex(/^[^.!?]+[.!?]$/, 'must be one sentence: what the reader can do afterwards')
+    .describe('one sentence that says what the reader can do afterwards'),
   minutes: z.number().int().min(1).max(60).describe('reading time'),
   reviewed: z
     .string()
     .regex(/^20\d\d-(0[1-9]|1[0-2])$/, 'must be a month, such as 2026-12')
     .optional()
-    .describe('the month in which its facts were last checked'),
-  covers: z.array(z.string()).describe('section IDs from `content/outline.json`'),
-  prerequisites: z.array(lessonId).default([]),
-  katas: z.array(slug).default([]),
-  related: z.array(lessonId).default([]),
+    .describe('the month in which its facts were last checked, such as `2026-12`'),
+  covers: z.array(z.string()).describe('section IDs from `content/outline.json`, or `[]`'),
+  prerequisites: z
+    .array(lessonId)
+    .default([])
+    .describe('earlier lessons that it depends on, as `<part>/<lesson>`'),
+  katas: z.array(slug).default([]).describe('the katas that practise it, as folders of `katas/`'),
+  related: z.array(lessonId).default([]).describe('related lessons, as `<part>/<lesson>`'),
   interviewSkill: interviewSkillSchema
     .optional()
     .describe('a mock interview recommends the lesson after trouble with this'),
@@ -34,7 +38,7 @@ export const lessonSchema = z.strictObject({
     .array(
       z.strictObject({
         title: z.string(),
-        by: z.string(),
+        by: z.string().describe('the authors'),
         year: z.number().int().min(1930).max(2100).optional().describe('omit it for an undated page'),
         url: z.url().optional(),
       }),
@@ -59,13 +63,16 @@ const fields = lessonSchema.shape;
  * one.
  */
 export const plannedLessonSchema = z.strictObject({
-  slug,
+  slug: slug.describe('the name of its file: lower-case words joined by hyphens'),
   topic: fields.topic.optional(),
   title: fields.title.optional(),
   promise: fields.promise.optional(),
   covers: fields.covers.optional(),
-  prerequisites: z.array(lessonId).optional(),
-  katas: z.array(slug).optional(),
+  prerequisites: z
+    .array(lessonId)
+    .optional()
+    .describe('earlier lessons that it depends on, as `<part>/<lesson>`'),
+  katas: z.array(slug).optional().describe('folders of `katas/`, which need not exist yet'),
   widgets: z.array(slug).optional().describe('widgets that the lesson will use'),
 });
 export type PlannedLesson = z.infer<typeof plannedLessonSchema>;
@@ -74,8 +81,12 @@ export type PlannedLesson = z.infer<typeof plannedLessonSchema>;
 const partSchema = z.strictObject({
   id: slug.describe('also the folder of its lessons'),
   title: z.string(),
-  about: z.string().min(40).max(240),
-  lessons: z.array(plannedLessonSchema),
+  about: z.string().min(40).max(240).describe('one or two sentences'),
+  lessons: z
+    .array(plannedLessonSchema)
+    .describe(
+      'in reading order. A written lesson has only a `slug`; a planned one also has its future front matter',
+    ),
 });
 export type Part = z.infer<typeof partSchema>;
 
@@ -87,9 +98,9 @@ export const courseSchema = z.array(partSchema);
  * list. Some lesson must cover every `required` section.
  */
 export const sectionSchema = z.strictObject({
-  id: z.string(),
+  id: z.string().describe('the name that lessons list in `covers`'),
   title: z.string(),
-  level: z.number().int().min(1).max(6).optional(),
-  required: z.boolean(),
+  level: z.number().int().min(1).max(6).optional().describe('the level of its heading'),
+  required: z.boolean().describe('whether some lesson must cover it'),
 });
 export type Section = z.infer<typeof sectionSchema>;

@@ -1,13 +1,22 @@
 import { z } from '../zod.ts';
 
-const stepsSchema = z
+export const stepsSchema = z
   .array(
     z.union(
       [
-        z.strictObject({ lesson: z.string() }),
-        z.strictObject({ kata: z.string() }),
-        z.strictObject({ challenge: z.string(), beforeLessons: z.boolean().optional() }),
-        z.strictObject({ interview: z.string() }),
+        z.strictObject({ lesson: z.string().describe('a lesson, as `<part>/<lesson>`') }),
+        z.strictObject({ kata: z.string().describe('the slug of a kata') }),
+        z.strictObject({
+          challenge: z.string().describe('the slug of a challenge'),
+          beforeLessons: z.boolean().optional().describe('lets the challenge come before its lessons'),
+        }),
+        z.strictObject({
+          interview: z
+            .string()
+            .describe(
+              'the slug of a challenge that starts from an empty canvas, as a mock interview of 45 minutes. It is done when the interview is finished',
+            ),
+        }),
       ],
       {
         error:
@@ -23,13 +32,32 @@ const sentenceSchema = z.string().min(20).max(240);
 const formerIdSchema = z
   .string()
   .regex(/^(unit|day|week)-\d+(-\d+)?$/, 'must be a unit’s ID, such as `day-2-1`');
-const unitExtras = { optional: stepsSchema.optional(), formerIds: z.array(formerIdSchema).optional() };
-const unitsSchema = z
-  .array(z.strictObject({ title: titleSchema, outcome: sentenceSchema, steps: stepsSchema, ...unitExtras }))
+const unitExtras = {
+  optional: stepsSchema
+    .optional()
+    .describe(
+      'further steps, in any order. They count in neither progress nor time, and lead back to the track’s page',
+    ),
+  formerIds: z
+    .array(formerIdSchema)
+    .optional()
+    .describe(
+      'the IDs of removed units that it replaces, such as `day-2-1`. Their recaps redirect, and their anchors still work',
+    ),
+};
+export const unitsSchema = z
+  .array(
+    z.strictObject({
+      title: titleSchema,
+      outcome: sentenceSchema.describe('one sentence, shown under “What you can now do”'),
+      steps: stepsSchema,
+      ...unitExtras,
+    }),
+  )
   .min(1);
 const contents = { steps: stepsSchema.optional(), units: unitsSchema.optional() };
 
-const periodSchema = z
+export const periodSchema = z
   .strictObject({ title: titleSchema, outcome: sentenceSchema.optional(), ...contents, ...unitExtras })
   .refine(({ steps, units }) => !steps !== !units, 'must have either `steps` or `units`')
   .refine(({ outcome, units }) => !(outcome && units), 'has `units`, so each `outcome` belongs in its unit')
@@ -41,7 +69,10 @@ export type PeriodEntry = z.infer<typeof periodSchema>;
 
 const trackSchema = z
   .strictObject({
-    id: z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens'),
+    id: z
+      .string()
+      .regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens')
+      .describe('the track’s page is `/tracks/<id>/`'),
     title: titleSchema,
     about: sentenceSchema,
     ...contents,

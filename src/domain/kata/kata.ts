@@ -52,13 +52,13 @@ const testGroupsSchema = z.record(z.string().min(3).max(60), z.array(z.string().
 
 /** One step of a kata: `suite` is a file in `hidden/`; `lesson` is `<part>/<lesson>`. */
 const stageSchema = z.strictObject({
-  id: slug,
+  id: slug.describe('progress is stored under it, so list it in `formerIds` if you change it'),
   formerIds: z
     .array(slug)
     .optional()
     .describe('IDs that this stage had before it was renamed or split: a pass of any of them counts'),
   title: z.string().min(3).max(60),
-  suite: suiteFile,
+  suite: suiteFile.describe('its hidden tests: a `*.test.ts` file in `hidden/`'),
   privateSuite: suiteFile
     .optional()
     .describe(
@@ -68,7 +68,7 @@ const stageSchema = z.strictObject({
     .boolean()
     .optional()
     .describe('in an assignment: only `grade` runs this stage, and the site never contains its suite'),
-  lesson: lessonRef.optional(),
+  lesson: lessonRef.optional().describe('the lesson that teaches it, as `<part>/<lesson>`'),
   file: sourceFile
     .optional()
     .describe('the starter file to edit in this stage; by default the kata’s `entry`'),
@@ -95,12 +95,12 @@ export type Stage = z.infer<typeof stageSchema>;
 /** The schema of `kata.json`. The slug is also the folder name, the ID and the URL segment. */
 export const kataSchema = z.strictObject({
   $schema: z.string().optional(),
-  slug,
+  slug: slug.describe('the name of its folder, which is also its ID and part of its URL'),
   title: z.string().min(3).max(60),
-  summary: z.string().min(20).max(240),
-  difficulty: z.enum(difficulties),
+  summary: z.string().min(20).max(240).describe('what learners build, in one sentence'),
+  difficulty: z.enum(difficulties).describe('how hard it is to pass the core tests'),
   minutes: z.number().int().min(1).max(6_000).optional().describe('estimated time to pass all core tests'),
-  concepts: z.array(z.string()).min(1),
+  concepts: z.array(z.string()).min(1).describe('terms by which search finds the kata'),
   lessons: z.array(lessonRef).describe('lessons that lead to this kata, as `<part>/<lesson>`'),
   entry: sourceFile.describe('the main file, which opens first unless a stage names its own `file`'),
   follows: z
@@ -123,14 +123,14 @@ export const kataSchema = z.strictObject({
   python: pythonInterfaceSchema
     .optional()
     .describe('lets the suites call a solution in Python, whose starter is in `languages/python/`'),
-  stages: z.array(stageSchema).min(1),
+  stages: z.array(stageSchema).min(1).describe('the steps in which learners solve it, in order'),
   subjects: z
     .record(z.string(), z.string().min(1))
     .optional()
     .describe(
       'what failures call the values that the suites check, by expression without arguments: `lab.sent()`',
     ),
-  limits: limitsSchema.prefault({}),
+  limits: limitsSchema.prefault({}).describe('the resource limits of a submission'),
   runtimes: z.array(z.enum(runtimeNames)).min(1).default(['worker', 'webcontainer', 'node']),
   version: z.number().int().min(1).describe('increment it when the starter or a suite changes'),
   assignment: z

@@ -19,7 +19,9 @@ const fieldType = z
 const queries = z
   .record(z.string(), parameters)
   .optional()
-  .describe('the functions among the options or arguments that the program may call, by path');
+  .describe(
+    'the functions among the options or arguments that the program may call, by path, with the names of their parameters',
+  );
 
 /** A class that the suites construct with an `Env` and perhaps options. */
 const nodeSchema = z.strictObject({
@@ -28,31 +30,42 @@ const nodeSchema = z.strictObject({
   state: z
     .record(identifier, fieldType)
     .optional()
-    .describe('the fields that the suites read, with their types'),
+    .describe('the fields that the suites read, with their JSON types, such as `"leader": "string or null"`'),
   lookups: z
     .record(identifier, z.unknown())
     .optional()
     .describe(
-      'methods that take a key, with their result for an absent key; a program reports each as a table',
+      'methods that take a key, with their result for an absent key; a program reports each as an object in its state',
     ),
   queries,
 });
 export type NodeInterface = z.infer<typeof nodeSchema>;
 
 const exampleNodeSchema = z.strictObject({
-  kind: identifier,
+  kind: identifier.describe('the name of its class'),
   options: fields.optional(),
   requests: z.array(z.unknown()).optional(),
 });
 
 /** What a kata's suites use of the learner's modules, so that a program in any language can stand in for them. */
 export const programInterfaceSchema = z.strictObject({
-  nodes: z.record(identifier, nodeSchema),
+  nodes: z
+    .record(identifier, nodeSchema)
+    .describe('by name, each class that the suites construct with an `Env` and perhaps options'),
   objects: z
-    .record(identifier, z.strictObject({ file, methods: z.record(identifier, parameters) }))
+    .record(
+      identifier,
+      z.strictObject({
+        file,
+        methods: z.record(identifier, parameters).describe('by method, the names of its parameters'),
+      }),
+    )
     .optional()
     .describe('classes without constructor arguments that the suites use outside the simulator'),
-  functions: z.record(identifier, z.strictObject({ file, parameters, queries })).optional(),
+  functions: z
+    .record(identifier, z.strictObject({ file, parameters, queries }))
+    .optional()
+    .describe('functions that the suites use outside the simulator'),
   given: z
     .array(file)
     .optional()

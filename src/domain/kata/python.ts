@@ -20,7 +20,9 @@ export const pythonInterfaceSchema = z.strictObject({
   names: z
     .record(identifier, identifier)
     .optional()
-    .describe('Python’s names where they are not the snake_case of TypeScript’s, as in `"size": "__len__"`'),
+    .describe(
+      'Python’s names where they are not the snake_case of TypeScript’s, as in `"size": "__len__"`; `__len__` and `__contains__` give `len(x)` and `in`',
+    ),
   results: z
     .record(identifier, z.enum(['Map', 'null']))
     .optional()
@@ -28,6 +30,8 @@ export const pythonInterfaceSchema = z.strictObject({
   phrases: z
     .record(z.string().min(1), z.string())
     .optional()
-    .describe('replacements for words in the suites’ titles and failures that are true only of JavaScript'),
+    .describe(
+      'replacements for words in the suites’ titles and failures that are true only of JavaScript, as in `"forward rejects": "forward raises"`',
+    ),
 });
 export type PythonInterface = z.infer<typeof pythonInterfaceSchema>;

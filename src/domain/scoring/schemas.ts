@@ -3,8 +3,8 @@ import { z } from '../zod.ts';
 import { allOrNothing } from './scoring.ts';
 
 const weightsSchema = z.strictObject({
-  core: z.number().positive().max(1_000_000),
-  edge: z.number().min(0).max(1_000_000),
+  core: z.number().positive().max(1_000_000).describe('the weight of each core test'),
+  edge: z.number().min(0).max(1_000_000).describe('the weight of each edge test'),
 });
 
 export const scoringSchema = z.union([z.literal(allOrNothing), weightsSchema]);

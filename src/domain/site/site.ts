@@ -27,7 +27,9 @@ export const siteSchema = z.strictObject({
   accent: z
     .strictObject({ light: accentOn(backgrounds.light), dark: accentOn(backgrounds.dark) })
     .optional()
-    .describe('the colour of links and marks, for the light and the dark theme'),
+    .describe(
+      'the colour of links and marks in each theme, such as `#00629a`; its contrast with the background must be at least 4.5:1',
+    ),
   links: z.array(link).default([]).describe('shown in the footer of every page'),
   licence: link.optional().describe('the licence of the content, shown in the footer of every page'),
   strictSql: z

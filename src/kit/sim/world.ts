@@ -21,6 +21,9 @@ export interface RunOptions {
 /**
  * A running simulation that a test can advance, inspect and inject faults into. Injected faults and requests
  * are added to its schedule, so `run().schedule` reproduces the run.
+ *
+ * To rewind, or to heal a partition early, start a new world with a changed schedule: later faults do not
+ * affect earlier events.
  */
 export interface World<N extends SimNode = SimNode> {
   /** The virtual time in ms. */

@@ -29,25 +29,51 @@ const choiceSchema = z.union(
 export type Choice = z.infer<typeof choiceSchema>;
 
 /** A setting in `choose` is the learner's, and starts at its value in `settings`. Every other one is fixed. */
-const settingRulesSchema = z.strictObject({
-  settings,
-  choose: z.record(z.string(), choiceSchema).default({}),
+export const settingRulesSchema = z.strictObject({
+  settings: settings.describe(
+    'fixed values, and the initial values of those in `choose`. Every other setting is fixed at the lab’s default',
+  ),
+  choose: z
+    .record(z.string(), choiceSchema)
+    .default({})
+    .describe(
+      'what the learner may set: a list, `{ min, max }` or `any`. An optional setting without an initial value can stay off',
+    ),
 });
 export type SettingRules = z.infer<typeof settingRulesSchema>;
 
 const componentRulesSchema = settingRulesSchema.extend({
   kind: z.enum(Object.keys(kinds) as [ComponentKind, ...ComponentKind[]]),
   title: z.string().min(2).max(28).optional(),
-  required: z.boolean().default(false).describe('it cannot be removed; clients never can'),
-  max: z.int().min(1).max(8).default(1).describe('how many a design may have: `cache`, `cache-2`, …'),
-  mayCall: z.array(componentId).optional().describe('what it may call, directly or through proxies'),
+  required: z
+    .boolean()
+    .default(false)
+    .describe('it cannot be removed or left without traffic; clients are always required'),
+  max: z
+    .int()
+    .min(1)
+    .max(8)
+    .default(1)
+    .describe(
+      'how many a design may have: `cache`, `cache-2` and so on. It must be 1 if an operation or a fault names the ID',
+    ),
+  mayCall: z
+    .array(componentId)
+    .optional()
+    .describe(
+      'the IDs that it may call, directly or through load balancers, rate limiters and circuit breakers',
+    ),
   after: z
     .array(componentId)
     .min(1)
     .optional()
-    .describe('a write may reach it only once one of these has it'),
-  calls: settingRulesSchema.prefault({}).describe('for the calls that it makes'),
-  called: settingRulesSchema.prefault({}).describe('for the calls that it receives'),
+    .describe('a write and its payload must reach one of these IDs before the write reaches this component'),
+  calls: settingRulesSchema
+    .prefault({})
+    .describe('for the calls that it makes; overrides the challenge’s `calls`'),
+  called: settingRulesSchema
+    .prefault({})
+    .describe('for the calls that it receives; overrides the caller’s `calls`'),
 });
 export type ComponentRules = z.infer<typeof componentRulesSchema>;
 
@@ -69,8 +95,10 @@ const handlerRulesSchema = z.strictObject({
     .default(1)
     .describe('how many real rows each row that a query examines stands for'),
   keyScale: z.number().min(1).optional().describe('a factor on the cost of each further key of a query'),
-  invariants: z.record(slugSchema, sentence),
-  stages: z.array(stageSchema).min(1).max(5),
+  invariants: z
+    .record(slugSchema, sentence)
+    .describe('by ID, each rule that the workload checks, as the learner reads it'),
+  stages: z.array(stageSchema).min(1).max(5).describe('each public scenario belongs to one of them'),
 });
 
 /** The sources of `api.ts` and `handlers.ts`, and `workload.ts` compiled. */
@@ -89,9 +117,12 @@ export const challengeFileSchema = z.strictObject({
   title,
   summary: z.string().min(20).max(240),
   difficulty: z.enum(['easy', 'medium', 'hard']),
-  minutes: z.int().min(1).max(600),
-  concepts: z.array(z.string()).min(1),
-  lessons: z.array(z.string()).default([]).describe('the lessons that teach it, as `<part>/<lesson>`'),
+  minutes: z.int().min(1).max(600).describe('the time to solve every stage'),
+  concepts: z.array(z.string()).min(1).describe('terms by which search finds the challenge'),
+  lessons: z
+    .array(z.string())
+    .default([])
+    .describe('the lessons that teach it, as `<part>/<lesson>`; each links to the challenge'),
   version: z.int().min(1).describe('increment it when a change can alter a verdict'),
   assignment: z
     .enum(['open', 'released'])
@@ -99,12 +130,19 @@ export const challengeFileSchema = z.strictObject({
     .describe('while it is `open`, the site has no reference design'),
   budget: z.number().positive().describe('dollars per month, at the normal load'),
   bestCost: z.number().positive().describe('the cost of the cheapest design in `references.yaml`'),
-  prices: z.partialRecord(z.enum(priceNames), z.number().min(0)).default({}),
+  prices: z
+    .partialRecord(z.enum(priceNames), z.number().min(0))
+    .default({})
+    .describe('overrides of the lab’s list prices, in dollars'),
   seconds: seconds.default(10).describe('the length of the run at the normal load'),
   objective: objectiveSchema,
-  components: z.record(componentId, componentRulesSchema).describe('all that a design may contain'),
+  components: z
+    .record(componentId, componentRulesSchema)
+    .describe('all that a design may contain, by ID; the palette offers those that are not `required`'),
   calls: settingRulesSchema.prefault({}).describe('for every call'),
-  start: z.record(componentId, settings).describe('the starting design'),
+  start: z
+    .record(componentId, settings)
+    .describe('the starting design: by ID, each component’s `calls` and chosen settings'),
   handlers: handlerRulesSchema.optional().describe('set if the learner also writes tables and handlers'),
 });
 export type Challenge = Omit<z.infer<typeof challengeFileSchema>, 'handlers'> & {
@@ -129,13 +167,13 @@ const scenarioSchema = z.strictObject({
   operations: z
     .record(componentId, operationObjectiveSchema)
     .default({})
-    .describe('the same for one operation'),
+    .describe('overrides the objectives of single operations'),
   private: z
     .boolean()
     .default(false)
     .describe('in an assignment: only `grade` runs it, and the site never has it'),
-  load: z.number().min(0.01).max(10_000).default(1),
-  seconds,
+  load: z.number().min(0.01).max(10_000).default(1).describe('a factor on the normal traffic'),
+  seconds: seconds.describe('the length of the run; a scenario with `explore` needs none'),
   faults: z.array(faultSchema).default([]),
   explore: z
     .strictObject({ pauseMs: z.number().min(10).max(5_000).describe('how long a pause or an outage lasts') })
@@ -160,7 +198,7 @@ export const reviewSchema = z.strictObject({
 export type Review = z.infer<typeof reviewSchema>;
 
 const causeSchema = z.strictObject({
-  text: sentence,
+  text: sentence.describe('the cause, as the page offers it'),
   evidence: sentence.describe('what in the graphs or traces shows it, or rules it out'),
   remedy: slugSchema.optional().describe('of a wrong cause: the impostor that treats it'),
 });
@@ -172,9 +210,13 @@ export const incidentSchema = z.strictObject({
   cause: slugSchema.describe('the right one of `causes`'),
   causes: z
     .record(slugSchema, causeSchema)
-    .refine((causes) => Object.keys(causes).length >= 3, 'must have at least three entries'),
+    .refine((causes) => Object.keys(causes).length >= 3, 'must have at least three entries')
+    .describe('at least three, by ID; the page sorts them by their text'),
   hints: z.array(sentence).optional().describe('where to look on the dashboard, without the answer'),
-  postmortem: z.strictObject({ title: sentence, url: z.url({ protocol: /^https?$/ }) }).optional(),
+  postmortem: z
+    .strictObject({ title: sentence, url: z.url({ protocol: /^https?$/ }) })
+    .optional()
+    .describe('the report of the real incident'),
 });
 export type Incident = z.infer<typeof incidentSchema>;
 
@@ -187,8 +229,13 @@ export type HandlerEdit = z.infer<typeof handlerEditSchema>;
 /** An author's design, written as a change to the starting design or to a reference. */
 export const derivedDesign = {
   from: slugSchema.default('start').describe('`start` or the name of an earlier reference'),
-  parts: changeSchema.shape.parts,
-  handlers: z.array(handlerEditSchema).default([]).describe('edits to the handlers of `from`'),
+  parts: changeSchema.shape.parts.describe(
+    'by ID, the settings to replace. `null` removes a component or restores a setting',
+  ),
+  handlers: z
+    .array(handlerEditSchema)
+    .default([])
+    .describe('edits to the handlers of `from`; each `replace` must match once'),
 };
 
 /** The schema of `references.yaml`: passing designs by name. */

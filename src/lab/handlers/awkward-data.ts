@@ -8,7 +8,7 @@ export const dayMs = 24 * hourMs;
 /** More items than the round numbers that people choose as a `limit`. */
 export const longHistory = 1_200;
 
-/** Such as `2026-01-15`. */
+/** The date of a time, such as `2026-01-15`. */
 export function dateOf(time: number): string {
   return new Date(time).toISOString().slice(0, 10);
 }
@@ -65,6 +65,9 @@ const sampleSize = 400;
 /**
  * Samples IDs with `create`, in `setup`. If `total` of them would collide, it lets two more requests draw the same random
  * numbers, so the caller's own checks see what the design does then. Resolves to the sample.
+ *
+ * The two requests run one after the other, so a design that looks an ID up before it writes passes: even
+ * among a billion IDs, two equal ones are very unlikely to be drawn within the same few milliseconds.
  */
 export async function provokeIdCollision(
   world: Pick<World<object>, 'sleep' | 'withSameRandomNumbers'>,

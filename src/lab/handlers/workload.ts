@@ -29,7 +29,12 @@ export type FaultKind =
   | 'redelivery';
 
 export interface SkipOptions {
-  /** With false, the processes keep running, so what they have in memory grows old. Default: true. */
+  /**
+   * With false, the processes keep running, so what they have in memory grows old. Default: true.
+   *
+   * Without a restart, the handlers' timers fire at 50 evenly spaced moments. Scheduled jobs run only before
+   * and after any skip.
+   */
   restart?: boolean;
 }
 
@@ -40,9 +45,17 @@ export interface World<Api> {
   readonly random: Random;
   /** Whether this run is one history of a search, and so plays a story instead of traffic. */
   readonly isSearch: boolean;
-  /** Whether the learner sends the requests, in the tab _Try_. Only the third parties run then, and get data that they do not know. */
+  /**
+   * Whether the learner sends the requests, in the tab _Try_. Only the third parties run then, and get data that they do not know.
+   *
+   * `fail` is ignored. Answer sensibly for a card or a file that the workload has not created.
+   */
   readonly isManual: boolean;
-  /** The faults that the search has injected into this history so far. */
+  /**
+   * The faults that the search has injected into this history so far.
+   *
+   * A rerun without a fault still lists that fault, so that the workload checks the same things.
+   */
   readonly faults: readonly FaultKind[];
   /** Add it to every time limit. It is 0, except in a search, whose brief allows this much for its faults. */
   readonly graceMs: number;
@@ -62,11 +75,18 @@ export interface World<Api> {
   /**
    * Reports a broken invariant. The calls of the most relevant requests in `evidence` are shown with the message.
    * `at` is when it was broken, if an audit finds that only later. The trace ends there.
+   *
+   * End `evidence` with the request that revealed the failure. If it has more than three, the trace selects
+   * among them: two that raced, or the one that was retried, read stale data or lost a write. It then adds
+   * the requests, jobs and restarts that produced the data they used, up to six requests in all, with the
+   * first 20 lines that each has logged.
    */
   fail(invariant: string, message: string, evidence: readonly Exchange[], at?: number): void;
   /**
    * From here to the end of the story, the search tries every fault at every call. `second` starts when a call is held
    * up, or else after `first`. With `anyOrder`, they also change places. Outside a search, both start at once.
+   *
+   * For a symmetric race, pass the same function twice, which halves its histories.
    */
   race(first: () => Promise<unknown>, second?: () => Promise<unknown>): Promise<void>;
   /** Starts `work` while no queue has a free worker for `ms`, so that its messages form mixed batches. */

@@ -11,12 +11,14 @@ import { catalogue, currentName, isExercise } from './built-in.ts';
 
 export const includeFile = join(courseRoot, 'content/include.yaml');
 
-const entrySchema = z.strictObject({
-  name: z.string(),
-  assignment: kataSchema.shape.assignment,
+export const includeEntrySchema = z.strictObject({
+  name: z.string().describe('a name that `course list` prints'),
+  assignment: kataSchema.shape.assignment.describe(
+    'publishes the exercise as an assignment; while it is `open`, the site does not contain its solution',
+  ),
   fingerprint: z.string().optional().describe('identifies the exercise as it was when it was assigned'),
 });
-export type IncludeEntry = z.infer<typeof entrySchema>;
+export type IncludeEntry = z.infer<typeof includeEntrySchema>;
 
 /** The entries in the file's order, with their current names. Throws a `CourseError` that lists every problem. */
 export function parseIncludeList(text: string): IncludeEntry[] {
@@ -26,7 +28,7 @@ export function parseIncludeList(text: string): IncludeEntry[] {
   if (!Array.isArray(list))
     throw listError(['it is not a list: start each entry with a hyphen and a space.']);
   const objects = list.map((entry: unknown) => (typeof entry === 'string' ? { name: entry } : entry));
-  const parsed = z.array(entrySchema).safeParse(objects);
+  const parsed = z.array(includeEntrySchema).safeParse(objects);
   if (!parsed.success)
     throw listError(parsed.error.issues.map((issue) => `${describeIssue(issue, objects)}.`));
   const entries = parsed.data.map((entry) => ({ ...entry, name: currentName(entry.name) ?? entry.name }));

@@ -34,6 +34,8 @@ const findCrashes = (script: (crashMidway: CrashMidway) => void): Crash[] => {
  * Runs a step-by-step test without a crash, and then once for each way in which a crash can interrupt the
  * work in a window: between any two writes, syncs, sends and replies, with any number of unsynced writes on
  * disk. The script starts a new world each time, and must take the same steps until the crash.
+ *
+ * It skips a crash that has the same outcome as an earlier one.
  */
 export const atEveryCrash = (script: (crashMidway: CrashMidway) => void): void => {
   for (const crash of findCrashes(script)) script((world) => world.inject(crash));

@@ -56,6 +56,9 @@ const nondeterminism = (at: number): Violation => ({
 /**
  * Runs random schedules until one violates the check, and shrinks that one. Returns undefined if all pass.
  * Only the result is traced, unless `trace` is set.
+ *
+ * Shrinking looks for fewer nodes, faults and requests that violate the same rule. It ends after 300,000
+ * steps rather than after a time, so the result is the same in every runtime.
  */
 export const findViolation = <N extends SimNode>(options: ChaosOptions<N>): Counterexample | undefined =>
   search(options);

@@ -22,7 +22,11 @@ export interface EveryCrashOptions<N extends SimNode = SimNode> {
   readonly nodes?: readonly string[];
   /** Crashes happen only before this time, in ms. Default: no limit. */
   readonly before?: number;
-  /** The maximum number of crashes added to one run. Default: 1. */
+  /**
+   * The maximum number of crashes added to one run. Default: 1.
+   *
+   * Two also catch mistakes during recovery, but n crash points then give about n² / 2 runs.
+   */
   readonly crashes?: number;
 }
 
@@ -50,6 +54,9 @@ const runAll = <N extends SimNode>(options: EveryCrashOptions<N>): void => {
  * Creates a test body that runs each schedule unchanged, and then with a crash after each write, sync, send
  * and reply in turn. If a run violates the check, the error carries that run as its `story`, your `why`, and
  * a `trace` that a figure can replay.
+ *
+ * With `storage: 'buffered'`, it also tries every number of unsynced writes that may have reached the disk.
+ * The test fails if there is no crash point.
  */
 export const everyCrash =
   <N extends SimNode>(options: EveryCrashOptions<N>) =>

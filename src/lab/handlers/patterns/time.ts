@@ -22,7 +22,7 @@ export async function skipTo(
 
 interface Deadline {
   at: number;
-  /** The workload's. */
+  /** The workload's `settleMs`. */
   settleMs: number;
   /** How long before the deadline `before` runs. Default: 1,000. */
   earlyMs?: number;
