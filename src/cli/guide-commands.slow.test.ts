@@ -41,7 +41,10 @@ async function download(course: string): Promise<void> {
 // The guide's commands are for a POSIX shell.
 describe.skipIf(process.platform === 'win32')('followed word for word in a new course', () => {
   test('“Your first kata” gives a kata that passes its check', async () => {
-    const printed = await follow(await createCourse(), await guideSteps('your-first-kata.md'));
+    // `createCourse` stands in for the installation, which takes a minute.
+    const [installation, ...steps] = await guideSteps('your-first-kata.md');
+    expect(installation?.text).toContain('course new');
+    const printed = await follow(await createCourse(), steps);
     expect(printed).toHaveLength(3);
     for (const output of printed) expect(output).toMatch(/\n\d+ passed, 0 failed\n$/);
     expect(printed[1]).toContain('`linear` is caught by `doubles the delay on every retry`');

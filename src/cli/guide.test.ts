@@ -3,8 +3,6 @@ import { join } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { expect, test } from 'vitest';
 import { componentSchemas } from '../lab/model/components.ts';
-import { faultEffects } from '../lab/model/fault.ts';
-import { objectiveSchema } from '../lab/model/operation.ts';
 import { readFiles } from '../loaders/files/folder.ts';
 import { readMovedSections } from '../loaders/moved-sections.ts';
 import { root } from '../loaders/root.ts';
@@ -75,9 +73,9 @@ test('moved.yaml leads from anchors that are gone to sections that exist', () =>
   expect(moved.filter(({ formerPage, formerAnchor }) => hasSection(formerPage, formerAnchor))).toEqual([]);
 });
 
-test('the lab reference names every kind of component, fault and objective', () => {
+test('the lab reference explains every kind of component', () => {
   const { 'lab-reference.md': reference = '' } = guide;
-  const names = [componentSchemas, faultEffects, objectiveSchema.shape].flatMap((all) => Object.keys(all));
+  const names = Object.keys(componentSchemas);
   expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });
 

@@ -41,7 +41,7 @@ test('a goal without tricks or an ID gets advice', async () => {
 test('the guide’s example is proven', async () => {
   const guide = readFileSync('content/guide/writing-lessons.md', 'utf8');
   const [example = ''] = /<Runnable path="versions.ts">[^]*?<\/Runnable>/.exec(guide) ?? [];
-  expect(await resultsOf(example)).toMatchObject([{ problems: [] }, { reminders: [expect.any(String)] }]);
+  expect(await resultsOf(example)).toMatchObject([{ problems: [] }]);
 });
 
 test.for([

@@ -11,7 +11,10 @@ const crossingSchema = z.union([
 const ruleSchema = z.strictObject({
   rule: z.string().min(10).describe('what the brief guarantees, in one sentence'),
   test: title.describe('title of the hidden test that covers it, as `describe › test title`'),
-  with: z.record(title, crossingSchema).default({}).describe('one entry for each feature'),
+  with: z
+    .record(title, crossingSchema)
+    .default({})
+    .describe('for each feature, the title of the test that covers the rule with it, or `{ never }`'),
 });
 
 /**

@@ -26,7 +26,7 @@ export interface SqlGoal {
 }
 
 export interface SqlCheck {
-  /** Runs on a database of its own. `content/guide/writing-lessons.md` describes `:script`, `:result` and `:query`. */
+  /** Runs on a database of its own. `content/guide/lesson-reference.md` describes `:script`, `:result` and `:query`. */
   text: string;
   /** Completes the sentence “Checked …”, or is empty. */
   situation: string;

@@ -4,7 +4,7 @@ type Write = Extract<TraceEvent, { kind: 'write' }>;
 
 /**
  * What a node would read from its storage after the event at `index`: for each key, the latest write that no
- * crash has undone.
+ * crash has undone. With it, a check can find data that was never deleted.
  */
 export const storedValues = (events: readonly TraceEvent[], node: string, index: number): Write[] => {
   const writes: Write[] = [];

@@ -153,7 +153,7 @@ export type Challenge = Omit<z.infer<typeof challengeFileSchema>, 'handlers'> & 
   investigation?: 'review' | 'incident';
 };
 
-const scenarioSchema = z.strictObject({
+export const scenarioSchema = z.strictObject({
   title,
   about: sentence.describe('for the brief: the kind of trouble, without its moment, size or victim'),
   objective: operationObjectiveSchema

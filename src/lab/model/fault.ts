@@ -24,7 +24,7 @@ const keysOf = <K extends string>(record: Record<K, unknown>) => Object.keys(rec
  * `instances` narrow them within each component. A change of traffic needs no victim: it affects all clients.
  */
 export const faultSchema = z.strictObject({
-  part: componentId.optional(),
+  part: componentId.optional().describe('the ID of a component'),
   kind: z.enum(keysOf<ComponentKind>(kinds)).optional().describe('every component of this kind'),
   zone: z
     .enum([...zoneNames, 'primary'])

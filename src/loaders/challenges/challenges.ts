@@ -120,7 +120,7 @@ export async function loadChallenge(
     : `\`${guide}\` explains these files.`;
   const error = (): CourseError => folderError(dir, problems, hint);
   const readYaml = <T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> =>
-    readDataFile(dir, name, schema, problems, guide);
+    readDataFile(dir, name, schema, problems, guidePage('challenge-files.md'));
   const readOptionalYaml = async <T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> =>
     existsSync(join(dir, name)) ? readYaml(name, schema) : undefined;
   const report = (place: string, found: readonly string[]): void =>

@@ -32,7 +32,7 @@ export interface SqlGoalBlock extends GoalIdentity {
   tricks: SqlScript[];
 }
 
-/** The SQL of one file, as `content/guide/writing-lessons.md` describes it. */
+/** The SQL of one file, as `content/guide/lesson-reference.md` describes it. */
 export interface SqlBlocks {
   /** The blocks that run in order on one database. */
   setup: SqlScript[];

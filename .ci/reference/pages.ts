@@ -1,0 +1,22 @@
+// The generated pages of the guide. They are committed, so the build need not generate them and the tarball has them.
+import { join } from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import { root } from '../../src/loaders/root.ts';
+import { apiPages } from './api-pages.ts';
+import { commandsPage } from './commands-page.ts';
+import { filePages } from './file-pages.ts';
+import { paragraphs } from './markdown.ts';
+
+/** The text that each generated page should have, by its absolute path. */
+export async function generatePages(): Promise<Map<string, string>> {
+  const pages = [commandsPage(), ...filePages(), ...apiPages(root)];
+  const texts = new Map<string, string>();
+  for (const { file, title, introduction, source, body } of pages) {
+    const filepath = join(root, 'content/guide', file);
+    const notice = `_This page is generated from ${source}. To change it, edit them and run \`npm run reference\`._`;
+    const markdown = paragraphs(`# ${title}`, introduction, notice, body);
+    const style = await resolveConfig(filepath);
+    texts.set(filepath, await format(markdown, { ...style, filepath }));
+  }
+  return texts;
+}
