@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { kindOfChallenge } from '../../src/domain/course/challenge.ts';
+import { sum } from '../../src/domain/sum.ts';
 import { admit } from '../../src/lab/challenge/admit.ts';
 import { findCoachingPoints } from '../../src/lab/interview/coaching.ts';
 import { isUseful, questionLimit, questionsOf } from '../../src/lab/interview/script.ts';
+import { isSound, type Approach } from '../../src/lab/interview/whiteboard.ts';
 import type { Design } from '../../src/lab/model/design.ts';
 import { machineCount } from '../../src/lab/model/kinds.ts';
 import { loadChallenges } from '../../src/loaders/challenges/challenges.ts';
@@ -35,4 +37,35 @@ describe.each(designs)('the interview on $challenge.slug', ({ challenge, intervi
       }
     },
   );
+});
+
+describe('the questions for the whiteboard', () => {
+  const questions = designs.flatMap(({ whiteboard = [] }) => whiteboard);
+  const count = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+  const measures: Record<string, (say: string) => number> = {
+    characters: (say) => say.length,
+    clauses: (say) => count(say, /[,.:;] /g),
+    reasons: (say) => count(say, /\b(so|because|since)\b/gi),
+    absolutes: (say) => count(say, /\b(always|never|only|just|simply|every|all)\b/gi),
+    conditions: (say) => count(say, /\b(if|unless|when|until)\b/gi),
+  };
+  const soundShare = (approaches: Approach[]): number =>
+    approaches.filter(isSound).length / approaches.length;
+
+  it('exist for every design', () => {
+    expect(designs.filter(({ whiteboard }) => !whiteboard).map(({ challenge }) => challenge.slug)).toEqual(
+      [],
+    );
+  });
+
+  it.each(Object.entries(measures))('are not given away by the most or the fewest %s', (_, measure) => {
+    for (const extreme of [Math.max, Math.min]) {
+      const gains = questions.map(({ approaches }) => {
+        const target = extreme(...approaches.map(({ say }) => measure(say)));
+        const chosen = approaches.filter(({ say }) => measure(say) === target);
+        return soundShare(chosen) - soundShare(approaches);
+      });
+      expect(sum(gains) / questions.length, extreme.name).toBeLessThan(0.1);
+    }
+  });
 });

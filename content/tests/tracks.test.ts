@@ -43,7 +43,12 @@ test('a unit takes about an hour, unless it is one long exercise or a day of the
   expect(wrong.map(({ path, steps }) => [path, totalMinutes(steps)])).toEqual([]);
 });
 
-test.each(tracks)('$id has at most four lessons in a row', ({ steps }) => {
+// A day of the interview track is a sitting of its own.
+const routes = tracks.flatMap<{ id: string; steps: TrackStep[] }>((track) =>
+  track.id === 'interview' ? track.periods : track,
+);
+
+test.each(routes)('$id has at most four lessons in a row', ({ steps }) => {
   const runsOfFive = steps.slice(4).map((_, index) => steps.slice(index, index + 5));
   const onlyLessons = runsOfFive.filter((run) => run.every(({ kind }) => kind === 'lesson'));
   expect(onlyLessons.map(idsOf)).toEqual([]);
@@ -69,10 +74,13 @@ describe('the interview track', () => {
   const days = tracks.find(({ id }) => id === 'interview')?.periods ?? [];
   const route = days.flatMap(({ steps }) => steps);
 
-  test.each(days)('$label has a design, a review or an incident, in the stated time', ({ steps }) => {
-    expect(totalMinutes(steps)).toBeGreaterThanOrEqual(75);
-    expect(totalMinutes(steps)).toBeLessThanOrEqual(150);
-    expect(steps.map(kindOf).filter((kind) => kind && kind !== 'repair')).not.toEqual([]);
+  test.each(days)('$label takes at most 90 minutes, and has an exercise but no code', ({ steps }) => {
+    const exercises = steps.filter(({ kind }) => kind !== 'lesson');
+    const needsCode = (step: TrackStep): boolean =>
+      step.kind === 'kata' || (step.kind === 'challenge' && challengeOf(step)?.handlers !== undefined);
+    expect(totalMinutes(steps)).toBeLessThanOrEqual(90);
+    expect(exercises).not.toEqual([]);
+    expect(exercises.filter(needsCode)).toEqual([]);
   });
 
   test('the first day reaches an empty canvas within 15 minutes, and teaches the method', () => {
@@ -92,12 +100,9 @@ describe('the interview track', () => {
     expect(readTooEarly).toEqual([]);
   });
 
-  test('both weeks end with mock interviews, on designs that the track uses nowhere else', () => {
-    const isInterview = ({ kind }: TrackStep): boolean => kind === 'interview';
-    const withInterview = days.filter(({ steps }) => steps.some(isInterview));
-    expect(withInterview.map(({ id }) => id)).toEqual(['day-7', 'day-13', 'day-14']);
-    const offered = days.flatMap((day) => day.units).flatMap(allStepsOf);
-    for (const interview of route.filter(isInterview))
-      expect(offered.filter((step) => challengeOf(step) === challengeOf(interview))).toEqual([interview]);
+  test('each of the twelve interviews offers its challenge, which counts instead', () => {
+    const interviews = route.filter(({ kind }) => kind === 'interview');
+    expect(interviews).toHaveLength(12);
+    for (const step of interviews) expect(step.alternative).toBe(challengeId(challengeOf(step)?.slug ?? ''));
   });
 });

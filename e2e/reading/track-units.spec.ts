@@ -1,4 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { serializeExport } from '../../src/browser/storage/export/export-file.ts';
 import type { LessonCards } from '../../src/domain/course/card.ts';
 import { axeViolations } from '../support/axe.ts';
 import { restoreStorage } from '../support/stored-data.ts';
@@ -59,9 +60,9 @@ test('known lessons are skipped; a missed one remains, and its questions return 
   await main(page).click();
   await page.waitForURL('/lessons/thinking/first-design/');
   await link(page, 'Finish and continue').click();
-  await page.waitForURL('/challenges/pastebin/');
+  await page.waitForURL('/challenges/pastebin/interview/');
   await page.goto('/tracks/interview/day-1/questions/');
-  await expect(main(page)).toHaveAttribute('href', '/challenges/pastebin/');
+  await expect(main(page)).toHaveAttribute('href', '/challenges/pastebin/interview/');
 });
 
 test('the questions continue after a reload, and a known unit can be skipped whole @slow', async ({
@@ -73,7 +74,7 @@ test('the questions continue after a reload, and a known unit can be skipped who
   await answer(page);
   await page.reload();
   await answerAll(page);
-  await expect(main(page)).toHaveAttribute('href', '/challenges/chat/');
+  await expect(main(page)).toHaveAttribute('href', '/challenges/chat/interview/');
   await link(page, 'Skip the exercise too').click();
   await page.waitForURL('/tracks/interview/day-9/');
   await expect(page.locator('li[data-state=skipped]')).toHaveCount(3);
@@ -98,4 +99,25 @@ test('the progress, unit addresses and anchors of release 1.0.0 carry over', asy
   await page.goto('/tracks/interview/day-11-2/');
   await page.waitForURL('/tracks/interview/day-12/');
   await expect(page.locator('li[data-of="designs/payments"]')).toHaveAttribute('data-state', 'done');
+});
+
+test('a solved challenge counts for its interview, and the track opens at the current day', async ({
+  page,
+}) => {
+  const results = [{ slug: 'challenges/pastebin', passed: ['solved'], hints: {} }];
+  const text = serializeExport({ workspaces: [], results, snapshots: [], notes: {} }, new Date());
+  await page.goto('/progress/');
+  await page
+    .getByLabel('A file exported')
+    .setInputFiles({ name: 'export.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+  await expect(page.locator('.progress-said')).toContainText('Imported');
+  await page.goto('/tracks/interview/summary/');
+  await expect(page.locator('#built').getByRole('link')).toHaveText(['Pastebin (challenge)']);
+  await page.goto('/tracks/interview/');
+  await expect(page.locator('li[data-next]')).toBeInViewport();
+  await page.goto('/tracks/interview/day-1/questions/');
+  await answerAll(page);
+  await page.goto('/tracks/interview/');
+  await expect(page.locator('#day-1')).toBeHidden();
+  await expect(page.locator('#day-2 li[data-next]')).toBeInViewport();
 });

@@ -14,19 +14,29 @@ import { readKataProgress } from './kata-progress.ts';
 /** `position` is the step's place on the track: “Day 1, 5 of 11”. */
 export type ListedStep = TrackStep & { position: string; isOptional?: boolean };
 
+const isSolved = (id: string): Promise<boolean> => readChallengeMarks(id).then(Boolean, () => false);
+
 /** A lesson is done when it is marked as read, and an exercise when it is solved. Without storage, nothing is done. */
 async function isDone({ kind, id, stages = [] }: ListedStep): Promise<boolean> {
   if (kind === 'lesson') return tryStorage(() => readDateOf(progressStorage, id)) !== undefined;
-  if (kind === 'challenge' || kind === 'interview') return readChallengeMarks(id).then(Boolean, () => false);
+  if (kind === 'challenge' || kind === 'interview') return isSolved(id);
   return readKataProgress(id, stages).then(
     ({ solved }) => solved,
     () => false,
   );
 }
 
+/** Whether the learner has solved the alternative to a step instead of the step itself. */
+async function isReplaced({ id, alternative }: ListedStep): Promise<boolean> {
+  if (alternative === undefined || (await isSolved(id))) return false;
+  return isSolved(alternative);
+}
+
 async function stateOf(step: ListedStep): Promise<StepState> {
-  if (await isDone(step)) return 'done';
-  return tryStorage(() => wasSkipped(progressStorage, step.id)) ? 'skipped' : 'open';
+  if ((await isDone(step)) || (await isReplaced(step))) return 'done';
+  const ids = [step.id, step.alternative ?? []].flat();
+  const isSkipped = ids.some((id) => tryStorage(() => wasSkipped(progressStorage, id)));
+  return isSkipped ? 'skipped' : 'open';
 }
 
 /**
@@ -40,13 +50,28 @@ class TrackProgress extends HTMLElement {
     };
     // Progress changes in other tabs, and while this page is in the back/forward cache.
     for (const kind of ['storage', 'lockstep:stored', 'pageshow', 'focus']) addEventListener(kind, render);
-    // The browser cannot scroll to a list that is still hidden.
-    void this.#render().then(() => this.querySelector('[data-lists]:target')?.scrollIntoView());
+    void this.#render().then(() => {
+      this.#foldEarlierPeriods();
+      // The browser cannot scroll to a list that is still hidden.
+      this.querySelector('[data-lists]:target')?.scrollIntoView();
+    });
+  }
+
+  /** Moves the days before the current one into a fold, unless the address names a place on the page. */
+  #foldEarlierPeriods(): void {
+    const fold = this.querySelector<HTMLElement>('[data-earlier]');
+    const periods = [...this.querySelectorAll('[data-period]')];
+    const current = periods.findIndex((period) => period.querySelector('[data-next]'));
+    if (!fold || current <= 0 || location.hash !== '') return;
+    fold.append(...periods.slice(0, current));
+    fold.hidden = false;
   }
 
   async #render(): Promise<void> {
     const listed = JSON.parse(this.dataset.steps ?? '[]') as ListedStep[];
     const listedStates = await Promise.all(listed.map(stateOf));
+    const replaced = await Promise.all(listed.map(isReplaced));
+    const replacedIds = listed.filter((_, index) => replaced[index]).map(({ id }) => id);
     const steps = listed.filter(({ isOptional }) => !isOptional);
     const states = listedStates.filter((_, index) => !listed[index]?.isOptional);
     const count = (state: StepState): number => states.filter((each) => each === state).length;
@@ -56,6 +81,7 @@ class TrackProgress extends HTMLElement {
       const ids = element.dataset.of?.split(' ') ?? [];
       const own = listedStates.filter((_, index) => ids.includes(listed[index]?.id ?? ''));
       element.dataset.state = own.includes('open') ? 'open' : own.includes('skipped') ? 'skipped' : 'done';
+      element.toggleAttribute('data-replaced', replacedIds.includes(element.dataset.of ?? ''));
       element.toggleAttribute('data-next', next !== undefined && ids.includes(next.id));
     }
     const isStarted = chosenTrack.read() === this.dataset.track || count('open') < steps.length;

@@ -24,6 +24,8 @@ export interface TrackStep {
   stages?: string[];
   /** Set for an exercise that may be attempted before the lessons that give its answer. */
   beforeLessons?: boolean | undefined;
+  /** Of an interview: the ID of its challenge, if the unit has that as an option. Solving it completes this step too. */
+  alternative?: string;
 }
 
 /** Steps for one sitting. */
@@ -95,7 +97,7 @@ function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: Course
         label: length > 1 ? `${label}, unit ${at + 1} of ${length}` : label,
         path,
         questionsPath: steps.some((step) => 'lesson' in step) ? `${path}questions/` : undefined,
-        steps: steps.map(resolve),
+        steps: steps.map((step) => ({ ...resolve(step), ...alternativeTo(step, unit.optional) })),
         optional: (unit.optional ?? []).map(resolve),
         formerIds: unit.formerIds ?? [],
       };
@@ -109,6 +111,12 @@ function resolveTrack({ id, title, about, ...entry }: TrackEntry, course: Course
   checkUnique(track, location);
   checkOrder(steps, course, location);
   return track;
+}
+
+function alternativeTo(step: StepEntry, optional: readonly StepEntry[] = []): Pick<TrackStep, 'alternative'> {
+  if (!('interview' in step)) return {};
+  const isOffered = optional.some((each) => 'challenge' in each && each.challenge === step.interview);
+  return isOffered ? { alternative: challengeId(step.interview) } : {};
 }
 
 const findRepeated = (ids: readonly string[]): string | undefined =>
