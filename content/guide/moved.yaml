@@ -1,7 +1,97 @@
 # Where the former anchors of each page lead. Add a line when you reword or move a released heading.
 
+assignments:
+  while-an-assignment-is-open: what-hidden-means#while-an-assignment-is-open
+  challenges: what-hidden-means#while-an-assignment-is-open
+  what-the-build-verifies: what-hidden-means#what-the-build-verifies
 autograders:
   github-classroom: autograders#a-students-github-repository
+back-to-the-lms:
+  back-to-the-lms: first-grades#import-the-grades
+  grades-that-are-already-in-the-lms: grades-reference#grades-that-are-already-in-the-lms
+  the-whole-class-and-late-work: grades-reference#the-whole-class-and-late-work
+  canvas: grades-reference#canvas
+  moodle: grades-reference#moodle
+  partial-credit: grading-a-class#changing-the-tests-or-the-scoring
+  feedback-files: grades-reference#feedback-files
+  gradescsv: grades-reference#gradescsv
+design-page:
+  the-history-of-the-data: design-page-reference#the-history-of-the-data
+  the-stores-and-real-ones: design-page-reference#the-stores-and-real-ones
+grading-a-class:
+  grade-a-class: first-grades#grade-the-class
+  what-learners-hand-in: grading-a-class#submissions
+  what-you-get: grades-reference
+  results: grades-reference
+  import-the-grades: first-grades#import-the-grades
+  ten-thousand-submissions: large-classes
+  large-classes: large-classes
+how-lockstep-is-built:
+  i-want-to-: source-map#where-to-make-a-change
+  where-to-make-a-change: source-map#where-to-make-a-change
+  how-it-is-laid-out: how-lockstep-is-built#layout
+  tests-and-commands: how-lockstep-is-built#tests
+  commands: commands
+  tested-systems: tested-systems
+  how-a-verdict-comes-about: how-lockstep-is-built#internals
+  how-a-submission-is-graded: how-lockstep-is-built#internals
+  patches-to-vitest: source-map#differences-from-vitest
+  python: how-lockstep-is-built#internals
+  when-a-file-fails-to-load: storage-reference#when-a-file-fails-to-load
+  how-fast-it-is: performance
+  the-build: how-lockstep-is-built#internals
+  libraries: how-lockstep-is-built#internals
+mock-interviews:
+  what-the-report-points-out: interview-reference#what-the-report-points-out
+  how-estimates-are-marked: interview-reference#how-estimates-are-marked
+  in-a-course-of-your-own: interview-reference#in-a-course-of-your-own
+performance:
+  examining-a-failed-design: performance#designs
+  simulators: performance#other-benchmarks
+publishing:
+  settings-of-a-build: hosting#build-settings
+  build-settings: hosting#build-settings
+  when-the-site-is-built-again: hosting#when-the-site-is-built-again
+  offline-use-and-updates: hosting#offline-use-and-updates
+  hosts: hosting#hosts
+  nginx: hosting#nginx
+  caddy: hosting#caddy
+  embedding-in-an-lms: hosting#embedding-in-an-lms
+  webcontainers: webcontainers
+  which-runtime-gives-the-verdict: webcontainers#which-runtime-gives-the-verdict
+  check-a-real-webcontainer: webcontainers#check-a-real-webcontainer
+  when-a-webcontainer-is-faulty: webcontainers#when-a-webcontainer-is-faulty
+  licences: hosting#licences
+stepping-through-a-test:
+  step-through-a-failed-test: stepping-through-a-test#step-through-a-test
+  what-a-step-shows: stepper-reference#what-a-step-shows
+  endless-loops-and-cycles: stepper-reference#endless-loops-and-cycles
+  limits: stepper-reference#limits
+teaching-this-course:
+  adapt-a-copy: teaching-this-course#choose-lessons-and-exercises
+  set-the-order: included-material#set-the-order
+  assign-an-exercise: assignments
+  add-private-tests-to-a-built-in-kata: included-material#add-private-tests-to-a-built-in-kata
+  upgrade: included-material#upgrade
+what-browsers-store:
+  what-browsers-store: storage-reference
+  what-is-stored: storage-reference
+  passes: storage-reference
+  storing-something-new: storage-reference
+  when-a-write-fails: storage-reference#when-a-write-fails
+  exports: storage-reference#exports
+  limits-on-imports: grading-a-class#input-limits
+  upgrading-from-format-1: storage-reference#upgrading-from-format-1
+your-own-editor:
+  get-the-folder: runner-reference#get-the-folder
+  run-the-tests: runner-reference#run-the-tests
+  python: runner-reference#python
+  sample-tests-without-pytest: runner-reference#sample-tests-without-pytest
+  in-the-browser: stepping-through-a-test#the-browsers-debugger
+  a-cluster: runner-reference#a-cluster
+  a-server: runner-reference#a-server
+  the-terminal-on-the-page: webcontainers#the-terminal-on-the-page
+  limits: runner-reference#limits
 
 # Authors
 

@@ -78,8 +78,23 @@ test('the footer links to the notices of what each bundler has published', async
   expect(notices).not.toMatch(/^esbuild \d/m);
 });
 
+test('a link to a moved section of the guide leads to its new page @main', async ({ page }) => {
+  await page.goto('/guide/');
+  await page.goto('/guide/publishing/#caddy', { waitUntil: 'commit' });
+  await expect(page).toHaveURL('/guide/hosting/#caddy');
+  await expect(page.getByRole('heading', { name: 'Caddy' })).toBeInViewport();
+  await page.goBack();
+  await expect(page).toHaveURL('/guide/');
+});
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
+
+  test('a moved section of the guide offers a link to its new page', async ({ page }) => {
+    await page.goto('/guide/publishing/#caddy');
+    await page.getByRole('link', { name: 'This section has moved.' }).click();
+    await expect(page.getByRole('heading', { name: 'Caddy' })).toBeInViewport();
+  });
 
   test('a link to a reworded heading scrolls to that heading', async ({ page }) => {
     await page.goto('/lessons/caching/lru/#how-it-fails');

@@ -16,9 +16,9 @@ async function createCourse(): Promise<string> {
   return course;
 }
 
-/** Docker would download an image, and not every machine has `jq`. */
+/** The course is already installed, `preview` never ends, and not every machine has `jq`. */
 const canRun = ({ text }: GuideStep): boolean =>
-  !/\bdocker\b/.test(text) && !(/\bjq\b/.test(text) && spawnSync('jq', ['--version']).error);
+  !/npm (install|run preview)/.test(text) && !(/\bjq\b/.test(text) && spawnSync('jq', ['--version']).error);
 
 /** What an instructor downloads from Canvas: Ada has solved the kata, and Alan has not begun. */
 async function download(course: string): Promise<void> {
@@ -27,7 +27,6 @@ async function download(course: string): Promise<void> {
     'lovelaceada_101_9001_bounded-queue.ts': solution['bounded-queue.ts'] ?? '',
     'turingalan_102_9002_bounded-queue.ts': starter['bounded-queue.ts'] ?? '',
   };
-  await writeContents(join(course, 'submissions'), files);
   await writeContents(course, {
     'submissions.zip': zip(files),
     'gradebook.csv': `Student,ID,SIS User ID,SIS Login ID,Section,A bounded queue (55)
@@ -36,6 +35,13 @@ async function download(course: string): Promise<void> {
 "Turing, Alan",102,s102,alan,A,
 `,
   });
+}
+
+/** Each student's ID and points in the file for Canvas. */
+async function importedPoints(course: string): Promise<(string | undefined)[][]> {
+  const file = await readFile(join(course, 'grades/canvas-import-bounded-queue.csv'));
+  const rows = parse<Record<string, string>>(file, { bom: true, columns: true });
+  return rows.filter((row) => row['ID']).map((row) => [row['ID'], row['A bounded queue (55)']]);
 }
 
 // The guide's commands are for a POSIX shell.
@@ -51,20 +57,25 @@ describe.skipIf(process.platform === 'win32')('followed word for word in a new c
     expect(printed[2]).toMatch(/the samples pass[^]*stays at five seconds/);
   });
 
-  test('“Grade a class” works before there is a download, and then grades one', async () => {
+  test('“Your first grades” gives a file for Canvas, which adjustments then change', async () => {
     const course = await createCourse();
-    const steps = [...(await guideSteps('grading-a-class.md')), ...(await guideSteps('back-to-the-lms.md'))];
-    const [trial] = await follow(course, steps.slice(0, 1));
-    expect(trial).toContain('1 passed, 1 failed');
     await download(course);
-    await follow(course, steps.slice(1).filter(canRun));
-    // The adjustments, which come last, apply when the class is graded again.
-    await follow(course, steps.slice(1, 2));
-    const grades = await readFile(join(course, 'grades/grades.csv'));
-    const rows = parse<Record<string, string>>(grades, { bom: true, columns: true, delimiter: [',', ';'] });
-    expect(rows.map(({ id, state, points }) => [id, state, points])).toEqual([
-      ['101', 'passed', '105'],
-      ['102', 'failed', '60'],
+    const [, trial] = await follow(course, (await guideSteps('first-grades.md')).filter(canRun));
+    expect(trial).toContain('1 passed, 1 failed');
+    expect(await importedPoints(course)).toEqual([
+      ['101', '100'],
+      ['102', '0'],
     ]);
+
+    const corrections = await guideSteps('back-to-the-lms.md');
+    await follow(course, corrections);
+    // The adjustments, which come last, apply when the class is graded again.
+    await follow(course, corrections.slice(0, 1));
+    expect(await importedPoints(course)).toEqual([
+      ['101', '105'],
+      ['102', '60'],
+    ]);
+
+    await follow(course, (await guideSteps('grades-reference.md')).filter(canRun));
   });
 });

@@ -34,8 +34,8 @@ test.each(pages)('%s names only files that exist', (page, text) => {
 
 function anchorsOf(text: string): string[] {
   const slugger = new GithubSlugger();
-  const matches = [...withoutCode(text).matchAll(/^#+ (.+)$|<span id="(.+?)">/gm)];
-  return matches.map(([, heading = '', id]) => id ?? slugger.slug(heading));
+  const matches = [...withoutCode(text).matchAll(/^#+ (.+)$/gm)];
+  return matches.map(([, heading = '']) => slugger.slug(heading));
 }
 
 test.each(pages)('%s links only to sections that exist', (_, text) => {
@@ -79,9 +79,21 @@ test('the lab reference explains every kind of component', () => {
   expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });
 
+test.each(['first-grades.md', 'your-first-kata.md'])('%s has at most 1,000 words', (page) => {
+  expect(guide[page]?.split(/\s+/).length).toBeLessThanOrEqual(1000);
+});
+
+test('the READMEs beside the source link only to sections of the guide that exist', () => {
+  const readmes = globSync('{src,e2e,content}/**/README.md', { cwd: root });
+  const text = readmes.map((path) => readFileSync(join(root, path), 'utf8')).join('\n');
+  const links = [...text.matchAll(/guide\/([\w-]+)\.md(?:#([\w-]+))?/g)];
+  const broken = links.filter(([, page = '', anchor]) => !hasSection(page, anchor));
+  expect(broken.map(([link]) => link)).toEqual([]);
+});
+
 test('each example server configuration sets all the headers of `_headers`', () => {
-  const { 'publishing.md': publishing = '' } = guide;
-  const documented = [...publishing.matchAll(/^ +(?:add_header )?(Cross-[\w-]+) ([\w-]+)/gm)];
+  const { 'hosting.md': hosting = '' } = guide;
+  const documented = [...hosting.matchAll(/^ +(?:add_header )?(Cross-[\w-]+) ([\w-]+)/gm)];
   const all = Object.entries(siteHeaders).map(([name, value]) => `${name}: ${value}`);
   expect(documented.map(([, name = '', value = '']) => `${name}: ${value}`)).toEqual([...all, ...all]);
 });

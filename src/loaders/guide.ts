@@ -46,6 +46,7 @@ const readers = [
     title: 'For teachers',
     tasks: ['first-grades', 'teaching-this-course', 'assignments', 'back-to-the-lms', 'publishing'],
     reference: [
+      'included-material',
       'what-hidden-means',
       'grading-a-class',
       'grades-reference',
@@ -83,6 +84,7 @@ const readers = [
       'python-reference',
       'challenge-reference',
       'challenge-files',
+      'interview-reference',
       'search-reference',
       'workload-api',
       'lab-reference',

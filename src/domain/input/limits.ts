@@ -3,7 +3,7 @@ import { plural } from '../text.ts';
 
 const mib = 1_048_576;
 
-/** The limits on what a learner imports or hands in, and on an instructor's tables. The guide lists them in “Grade a class”. */
+/** The limits on what a learner imports or hands in, and on an instructor's tables. The guide lists them in “Submissions and rosters”. */
 export const inputLimits = {
   /** One source file: far more than any kata needs. */
   codeBytes: folderLimits.fileBytes,
