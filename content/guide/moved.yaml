@@ -1,4 +1,5 @@
 # Where the former anchors of each page lead. Add a line when you reword or move a released heading.
+# cspell:disable
 
 assignments:
   while-an-assignment-is-open: what-hidden-means#while-an-assignment-is-open

@@ -126,7 +126,7 @@ test('the diagnostics contact the host only on request, pass, and give a report 
   expect(await axeViolations(page)).toEqual([]);
   await expect.poll(host.containers).toEqual([]);
 
-  await page.goto('/guide/publishing/');
+  await page.goto('/guide/webcontainers/');
   await expect(page.getByRole('link', { name: 'diagnostics page' })).toHaveAttribute('href', '/diagnostics/');
 });
 

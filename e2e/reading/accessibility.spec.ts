@@ -31,7 +31,7 @@ for (const [colorScheme, width] of [
       '/tracks/interview/summary/',
       '/glossary/',
       '/guide/',
-      '/guide/publishing/',
+      '/guide/hosting/',
       '/no-such-page',
     ]) {
       test(`axe finds no violations on ${path}${tagOf(path)}`, async ({ page }) => {
