@@ -4,7 +4,7 @@ import { readApi, type ApiEntry } from './api.ts';
 import { paragraphs, type ReferencePage } from './markdown.ts';
 
 interface ApiPage extends Omit<ReferencePage, 'body'> {
-  /** By heading, the files whose declarations a section has. A file belongs to the first section that matches. */
+  /** By heading, a pattern for `<file>#<name>`. A declaration belongs to the first section that matches. */
   sections: Record<string, RegExp>;
 }
 
@@ -32,7 +32,14 @@ const pages: ApiPage[] = [
     introduction:
       'The calls that a design’s handlers can make to databases, caches, queues and object stores. [How handlers run](handlers-reference.md) has their limits and costs.',
     source: 'the comments in `src/lab/handlers/handler-api.ts`',
-    sections: { 'Stores and their options': /handler-api/ },
+    sections: {
+      Databases: /handler-api.ts#(Database|Table)/,
+      'Conditions and options': /handler-api.ts#(Condition|Where|Expiry|\w+Options)/,
+      Caches: /handler-api.ts#(Cache|Scored)/,
+      Queues: /handler-api.ts#Queue/,
+      'Object stores and CDNs': /handler-api.ts#(ObjectStore|MediaFile|ResponseControl)/,
+      'Other types': /handler-api/,
+    },
   },
   {
     file: 'workload-api.md',
@@ -47,7 +54,7 @@ const pages: ApiPage[] = [
 const patterns = pages.flatMap(({ sections }) => Object.values(sections));
 
 function patternOf({ name, file }: ApiEntry): RegExp {
-  const pattern = patterns.find((candidate) => candidate.test(file));
+  const pattern = patterns.find((candidate) => candidate.test(`${file}#${name}`));
   if (!pattern) throw new Error(`No section has \`${name}\` of ${file}. Add one in ${import.meta.filename}.`);
   return pattern;
 }

@@ -75,8 +75,11 @@ function typesMentionedIn(declaration: ts.Node, checker: ts.TypeChecker): ts.Sym
   return mentioned.filter(isType);
 }
 
+const jsDocOf = (node: ts.Node): ts.JSDoc | undefined =>
+  ts.getJSDocCommentsAndTags(node).findLast(ts.isJSDoc);
+
 function commentOf(node: ts.Node): string {
-  const comment = ts.getJSDocCommentsAndTags(node).findLast(ts.isJSDoc);
+  const comment = jsDocOf(node);
   // An empty line follows a comment about the whole file.
   if (!comment || node.getSourceFile().text.startsWith('\n\n', comment.end)) return '';
   const text = comment
@@ -101,8 +104,22 @@ function formatDeclaration(node: ts.Declaration, name: string, checker: ts.TypeC
     return paragraphs(head, comment, members.map(formatMember).join('\n'));
   }
   if (ts.isVariableDeclaration(node)) return paragraphs(formatConstant(node, name, checker), comment);
+  if (ts.isTypeAliasDeclaration(node)) return formatTypeAlias(node);
   const end = ts.isFunctionDeclaration(node) ? node.body?.pos : undefined;
   return paragraphs(codeBlock('ts', sourceOf(node, end)), comment);
+}
+
+function commentedMembersOf(node: ts.Node): ts.TypeElement[] {
+  if (ts.isTypeElement(node) && jsDocOf(node)) return [node];
+  return node.getChildren().flatMap(commentedMembersOf);
+}
+
+/** The members' comments follow the code, because the lines of a code block do not wrap. */
+function formatTypeAlias(node: ts.TypeAliasDeclaration): string {
+  const members = commentedMembersOf(node);
+  let source = sourceOf(node);
+  for (const member of members) source = source.replace(`${jsDocOf(member)?.getText()}\n`, '');
+  return paragraphs(codeBlock('ts', source), commentOf(node), members.map(formatMember).join('\n'));
 }
 
 function formatConstant(node: ts.VariableDeclaration, name: string, checker: ts.TypeChecker): string {
