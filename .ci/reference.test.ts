@@ -19,7 +19,7 @@ test('a field has its type, range, default and description, and a shared schema 
     count: z.int().min(1).describe('one for each <part>, as in `<part>/x`'),
     steps: z.array(z.object({ share: z.number().min(0.0001).max(1).default(0.5) })).default([]),
     mode: z.enum(['a', 'b']).optional(),
-    source: shared.optional().describe('where it is from'),
+    source: shared.optional().describe('as in --out'),
   });
   const links = new Map([[listFields(shared), '[Links](#links)']]);
   expect(listFields(schema, links).split('\n')).toEqual([
@@ -27,7 +27,7 @@ test('a field has its type, range, default and description, and a shared schema 
     '- **`steps`** (list).',
     '  - **`share`** (number, 0.0001 to 1; default 0.5).',
     '- **`mode`** (`a` or `b`).',
-    '- **`source`** (object). Where it is from. See [Links](#links).',
+    '- **`source`** (object). As in `--out`. See [Links](#links).',
   ]);
 });
 

@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import ts from 'typescript';
 import { toPosixPath } from '../../src/domain/text.ts';
-import { code, codeBlock, escapeTags, listItem, paragraphs } from './markdown.ts';
+import { code, codeBlock, protectText, listItem, paragraphs } from './markdown.ts';
 
 /** A function, a constant or a type of an API. */
 export interface ApiEntry {
@@ -86,7 +86,7 @@ function commentOf(node: ts.Node): string {
     .getText()
     .slice('/**'.length, -'*/'.length)
     .replaceAll(/^ *\* ?/gm, '');
-  return escapeTags(text.trim());
+  return protectText(text.trim());
 }
 
 /** A declaration's source up to `end`, without the keywords that tell a reader nothing. */
@@ -114,7 +114,7 @@ function commentedMembersOf(node: ts.Node): ts.TypeElement[] {
   return node.getChildren().flatMap(commentedMembersOf);
 }
 
-/** The members' comments follow the code, because the lines of a code block do not wrap. */
+/** Formats a type with its members' comments below the code, where they are rendered as prose. */
 function formatTypeAlias(node: ts.TypeAliasDeclaration): string {
   const members = commentedMembersOf(node);
   let source = sourceOf(node);

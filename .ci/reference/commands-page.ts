@@ -5,7 +5,7 @@ import {
   asSentence,
   code,
   codeBlock,
-  escapeTags,
+  protectText,
   listItem,
   paragraphs,
   type ReferencePage,
@@ -27,7 +27,7 @@ could not run a submission.`;
 
 /** The description keeps its case, because it may start with a value to type. */
 function formatOption({ flags, description }: OptionSpec): string {
-  return listItem(`**${code(flags)}**: ${escapeTags(description)}`);
+  return listItem(`**${code(flags)}**: ${protectText(description)}`);
 }
 
 function formatCommand(name: string, command: CommandEntry, inherited: readonly OptionSpec[] = []): string {

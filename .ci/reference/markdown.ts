@@ -11,15 +11,19 @@ export const paragraphs = (...blocks: (string | undefined)[]): string => blocks.
 /** An item of a list. Its text may have several lines, or a list of its own. */
 export const listItem = (text: string): string => `- ${text.trim().replaceAll('\n', '\n  ')}`;
 
-/** Escapes `<` outside code, where Markdown would read `<slug>` as an HTML tag and hide it. */
-export const escapeTags = (text: string): string =>
-  text.replaceAll(/(`+)[^]*?\1|</g, (match) => (match === '<' ? '\\<' : match));
+/** Protects text outside code from the renderer, which would hide `<slug>` as a tag and turn `--out` into a dash. */
+export function protectText(text: string): string {
+  return text.replaceAll(/(`+)[^]*?\1|<|--\w[\w-]*/g, (match) => {
+    if (match === '<') return '\\<';
+    return match.startsWith('--') ? code(match) : match;
+  });
+}
 
 /** Gives a description a capital letter and a full stop. */
 export function asSentence(description = ''): string {
   if (description === '') return '';
   const capitalised = description.charAt(0).toUpperCase() + description.slice(1);
-  return escapeTags(/[.?…]$/.test(capitalised) ? capitalised : `${capitalised}.`);
+  return protectText(/[.?…]$/.test(capitalised) ? capitalised : `${capitalised}.`);
 }
 
 /** A generated page of the guide. */
