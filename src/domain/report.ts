@@ -113,6 +113,8 @@ const testReportSchema = testRefSchema.extend({
   value: z.string().optional(),
   /** Set, possibly empty, if one of the learner's own tests is skipped by pytest's rules. It then fails no stage. */
   skipReason: z.string().optional(),
+  /** Set if the test has measured speed. Its steps cannot be recorded. */
+  measuresSpeed: z.literal(true).optional(),
 });
 export type TestReport = z.infer<typeof testReportSchema>;
 

@@ -1,5 +1,4 @@
-import { withShownCalls } from './show.ts';
-import { stepHooks } from './step-hooks.ts';
+import { showState, withShownCalls } from './show.ts';
 
 /** A clock that moves only when the test advances it. */
 export interface VirtualClock {
@@ -24,8 +23,7 @@ export const internalClock = (start = 0): VirtualClock => {
 /** Creates a clock that stays at `start` ms until it is advanced. */
 export const virtualClock = (start = 0): VirtualClock => {
   const clock = internalClock(start);
-  const name = stepHooks.environment?.addState('clock', clock.now);
-  return name === undefined ? clock : withShownCalls(name, clock, ['advance']);
+  return withShownCalls(showState('clock', clock.now), clock, ['advance']);
 };
 
 /** Captured at load time, before a test can install fake timers. */

@@ -22,7 +22,7 @@
  * through no fault of its user. A few hundred evictions do not show this.
  */
 
-import { growthLimit } from './test-case.ts';
+import { growthLimit, testCase } from './test-case.ts';
 import { stepHooks } from './step-hooks.ts';
 
 const { min, max } = Math;
@@ -201,6 +201,7 @@ const isFlat = <T>(
  */
 export const growth = <T, Step extends string>(subject: GrowthSubject<T, Step>): Record<Step, string> => {
   stepHooks.listener?.onMeasurement('speed');
+  testCase.current.measuresSpeed = true;
   const tick = clockResolution();
   const sizes = subject.sizes ?? SIZES;
   const steps = (Object.keys(subject.steps) as Step[]).map(

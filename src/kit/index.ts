@@ -12,7 +12,7 @@ export { deferred, outcome, settle, type Deferred, type Outcome } from './promis
 export { fc, property, type Arbitrary, type PropertyOptions } from './property.ts';
 export { random, type Random } from './random.ts';
 export { retention, type Track } from './retention.ts';
-export { showCall, showState, type ShownCall } from './show.ts';
+export { showCall, showState, type ShownCall, type ShownState } from './show.ts';
 export { story, type Story } from './story.ts';
 export { staleTears, tears, type StaleTear, type Tear } from './tears.ts';
 export { virtualDisk, type DiskFault, type VirtualDisk, type VirtualFile } from './virtual-disk.ts';

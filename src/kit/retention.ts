@@ -163,7 +163,16 @@ class Sentinels {
 export const retention = async <Name extends string>(
   use: (track: Track<Name>) => unknown,
 ): Promise<Record<Name, 'collected' | 'still in memory'>> => {
-  stepHooks.listener?.onMeasurement('memory');
+  if (stepHooks.listener) {
+    // Recording keeps objects alive, so the stepper gets the calls without a measurement.
+    stepHooks.listener.onMeasurement('memory');
+    const unmeasured = {} as Record<Name, 'collected'>;
+    await use((name, object) => {
+      unmeasured[name] = 'collected';
+      return object;
+    });
+    return unmeasured;
+  }
   const sentinels = new Sentinels();
   const tracksSymbols = canTrackSymbols();
   const registry = new Registry((batch: Batch) => batch.reported++);

@@ -13,33 +13,85 @@ const notShown: ShownCall = /* @__PURE__ */ Object.freeze({ returned: () => {}, 
 export const showCall = (name: string, args: readonly unknown[]): ShownCall =>
   stepHooks.environment?.addCall(name, args) ?? notShown;
 
+/** A test double whose state the stepper shows. */
+export interface ShownState {
+  /** Lists a call of one of its methods. If a test has several doubles of one name, the call has this one's number. */
+  showCall: (method: string, args: readonly unknown[]) => ShownCall;
+}
+
 /**
  * Shows what `read` returns at each step of this test, or of this case of a property. A Map gets a row for each
  * entry. `read` must change nothing. Show only what the learner may know.
  */
-export const showState = (name: string, read: () => unknown): void => {
-  stepHooks.environment?.addState(name, read);
+export const showState = (name: string, read: () => unknown): ShownState => {
+  const receiver = stepHooks.environment?.addState(name, read);
+  return { showCall: (method, args) => stepHooks.environment?.addCall(method, args, receiver) ?? notShown };
+};
+
+type Callable = (...args: unknown[]) => unknown;
+
+/** Calls `run`, and adds its outcome to a listed call. A result of `undefined` is worth showing only for a lookup. */
+const runShown = (shown: ShownCall, name: string, run: () => unknown): unknown => {
+  try {
+    const result = run();
+    if (result !== undefined || name === 'get') shown.returned(result);
+    return result;
+  } catch (error) {
+    shown.threw(error);
+    throw error;
+  }
 };
 
 /** Returns `double` or, while steps are recorded, a copy that shows the calls of these synchronous methods. */
 export const withShownCalls = <T extends object>(
-  name: string,
+  receiver: string | ShownState,
   double: T,
   methods: readonly (keyof T & string)[],
 ): T => {
   if (!stepHooks.environment) return double;
   const wrap =
-    (method: keyof T & string) =>
-    (...args: unknown[]): unknown => {
-      const shown = showCall(`${name}.${method}`, args);
-      try {
-        const result = (double[method] as (...values: unknown[]) => unknown)(...args);
-        if (result !== undefined) shown.returned(result);
-        return result;
-      } catch (error) {
-        shown.threw(error);
-        throw error;
-      }
+    (method: keyof T & string): Callable =>
+    (...args) => {
+      const shown =
+        typeof receiver === 'string'
+          ? showCall(`${receiver}.${method}`, args)
+          : receiver.showCall(method, args);
+      return runShown(shown, method, () => (double[method] as Callable)(...args));
     };
-  return { ...double, ...Object.fromEntries(methods.map((method) => [method, wrap(method)])) };
+  return { ...double, ...Object.fromEntries(methods.map((method) => [method, listsOwnCalls(wrap(method))])) };
+};
+
+const selfListing = /* @__PURE__ */ new WeakSet<object>();
+
+/** Marks a function whose calls the stepper lists already, such as a spy. */
+export const listsOwnCalls = <T extends object>(callback: T): T => {
+  if (stepHooks.environment) selfListing.add(callback);
+  return callback;
+};
+
+/**
+ * Returns `options` or, while steps are recorded, a view of it that shows the calls of its functions, such as `hash`.
+ * An object that cannot change, or is not an object literal, stays as it is.
+ */
+export const withShownCallbacks = (options: unknown): unknown => {
+  if (!stepHooks.environment || typeof options !== 'object' || options === null) return options;
+  if (Object.getPrototypeOf(options) !== Object.prototype) return options;
+  const wrappers = new Map<PropertyKey, { callback: unknown; wrapper: Callable }>();
+  for (const [name, { value, writable }] of Object.entries(Object.getOwnPropertyDescriptors(options))) {
+    const callback = value as Callable;
+    if (typeof value !== 'function' || !writable || selfListing.has(callback)) continue;
+    const wrapper = new Proxy(callback, {
+      apply: (_, receiver, args) =>
+        runShown(showCall(name, args), name, () => Reflect.apply(callback, receiver, args)),
+    });
+    wrappers.set(name, { callback, wrapper });
+  }
+  if (wrappers.size === 0) return options;
+  return new Proxy(options, {
+    get(_, name): unknown {
+      const value: unknown = Reflect.get(options, name);
+      const known = wrappers.get(name);
+      return known && known.callback === value && !Object.isFrozen(options) ? known.wrapper : value;
+    },
+  });
 };

@@ -1,6 +1,6 @@
 import { print } from './print.ts';
 import { random, type Random } from './random.ts';
-import { showCall, showState } from './show.ts';
+import { showState } from './show.ts';
 import { drawLatency, type Latency } from './sim/engine/network.ts';
 import { copyPlain, samePlain, type PlainData } from './sim/plain.ts';
 import type { VirtualTime } from './virtual-time.ts';
@@ -155,13 +155,13 @@ export const sharedStore = (time: VirtualTime, options: StoreOptions = {}): Shar
   const now = options.now ?? time.now;
   const entries = new Entries(now);
   let calls = 0;
-  showState('store', () => entries.live());
+  const shownStore = showState('store', () => entries.live());
   const client = (name: string): Store => {
     const link = new ClientLink(time, name, options);
     const call = async <T>(method: string, args: unknown[], run: () => T, ttlMs = Infinity): Promise<T> => {
       calls++;
       const text = `${method}(${args.map(print).join(', ')})`;
-      const shown = showCall(`store.${method}`, ttlMs === Infinity ? args : [...args, ttlMs]);
+      const shown = shownStore.showCall(method, ttlMs === Infinity ? args : [...args, ttlMs]);
       const log = (what: string) => options.tell?.(`${time.now()} ms: ${name}: ${text}${what}`);
       const hasArrived = await link.transmit(false);
       const response = hasArrived ? run() : undefined;

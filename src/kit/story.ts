@@ -1,6 +1,7 @@
 import { isKeyLine, StoryLog, type StorySize } from './story-log.ts';
 import { print } from './print.ts';
 import { failOnUnhandledRejection } from './promises.ts';
+import { listsOwnCalls, withShownCallbacks } from './show.ts';
 import { formatCall, logCall, watch } from './watch.ts';
 import { inLanguage, suiteSentence } from './wording.ts';
 
@@ -39,7 +40,7 @@ const create: (log: StoryLog) => Story['create'] =
         log,
         text,
         () => false,
-        () => construct(Class, args),
+        () => construct(Class, args.map(withShownCallbacks) as typeof args),
       ),
     );
   };
@@ -56,7 +57,7 @@ const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
       () => body && apply(body, undefined, args),
     ) as never;
   };
-  return [Object.defineProperty(spied, 'name', { value: name }), calls];
+  return [Object.defineProperty(listsOwnCalls(spied), 'name', { value: name }), calls];
 };
 
 export const createStory = (log: StoryLog): Story => ({

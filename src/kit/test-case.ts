@@ -13,6 +13,8 @@ export interface TestCase {
   simulation?: ActiveRun;
   /** Set while a run is repeated for its trace, so that the nodes' output is not printed twice. */
   isRepeat?: boolean;
+  /** Set once it has called `growth`. */
+  measuresSpeed?: true;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { StoryLine, StoryLog } from './story-log.ts';
 import { print } from './print.ts';
+import { listsOwnCalls } from './show.ts';
 import { stepHooks } from './step-hooks.ts';
 import { inLanguage, wording } from './wording.ts';
 
@@ -75,7 +76,7 @@ export const watch = <T extends object>(log: StoryLog, name: string, target: T):
       );
       return result === target ? proxy : result;
     };
-    return defineProperty(wrapper, 'name', { value: `${name}.${key}` });
+    return defineProperty(listsOwnCalls(wrapper), 'name', { value: `${name}.${key}` });
   };
   /** Cached because setting a function's name is slow, and a test may call a method thousands of times. */
   const wrappers = new Map<string, { body: unknown; wrapper: unknown }>();

@@ -1,4 +1,4 @@
-import { outcome, settle, showCall, showState, virtualClock, type ShownCall, type Story } from 'lockstep/kit';
+import { outcome, settle, showState, virtualClock, type ShownCall, type Story } from 'lockstep/kit';
 import type { Json, Store } from './env';
 
 /** One store call by one instance of the app. */
@@ -67,44 +67,44 @@ export class World {
   /** The number of requests in flight, by instance. */
   readonly running = new Map<string, number>();
   readonly #values = new Map<string, { json: string; expiresAt: number }>();
-
-  constructor() {
-    showState('store', () => new Map(this.keys().map((key) => [key, this.#get(key)])));
-  }
+  readonly #shown = showState('store', () => new Map(this.keys().map((key) => [key, this.#get(key)])));
 
   store(instance: string): Store {
+    /** `args` are as the app passed them. `rest` follows the key in the text that tests compare. */
     const call = <T>(
       op: keyof Store,
-      key: string,
+      args: [string, ...unknown[]],
       run: () => T,
       rest: unknown[] = [],
-      shownRest = rest,
     ): Promise<T> => {
+      const [key] = args;
       const text = `store.${op}(${[key, ...rest].map((arg) => JSON.stringify(arg)).join(', ')})`;
-      const shown = showCall(`store.${op}`, [key, ...shownRest]);
-      return this.#call({ instance, op, key, text }, run, shown);
+      return this.#call({ instance, op, key, text }, run, this.#shown.showCall(op, args));
     };
     return {
-      get: (key) => call('get', key, () => this.#get(key)),
-      put: (key, value) => call('put', key, () => this.#set(key, toJson('put', value)), [value]),
-      putIfAbsent: (key, value) =>
-        call('putIfAbsent', key, () => this.#putIfAbsent(key, toJson('putIfAbsent', value)), [value]),
-      compareAndSet: (key, expected, value) =>
-        call(
-          'compareAndSet',
-          key,
-          () => this.#compareAndSet(key, toJson('compareAndSet', expected), toJson('compareAndSet', value)),
-          [expected, value],
-        ),
-      increment: (key, by = 1, ttlMs = Infinity) =>
-        call(
-          'increment',
-          key,
-          () => this.#increment(key, by, ttlMs),
-          [by],
-          ttlMs === Infinity ? [by] : [by, ttlMs],
-        ),
-      delete: (key) => call('delete', key, () => this.#has(key) && this.#values.delete(key)),
+      get: (...args) => call('get', args, () => this.#get(args[0])),
+      put: (...args) => {
+        const [key, value] = args;
+        return call('put', args, () => this.#set(key, toJson('put', value)), [value]);
+      },
+      putIfAbsent: (...args) => {
+        const [key, value] = args;
+        return call('putIfAbsent', args, () => this.#putIfAbsent(key, toJson('putIfAbsent', value)), [value]);
+      },
+      compareAndSet: (...args) => {
+        const [key, expected, value] = args;
+        const run = () =>
+          this.#compareAndSet(key, toJson('compareAndSet', expected), toJson('compareAndSet', value));
+        return call('compareAndSet', args, run, [expected, value]);
+      },
+      increment: (...args) => {
+        const [key, by = 1, ttlMs = Infinity] = args;
+        return call('increment', args, () => this.#increment(key, by, ttlMs), [by]);
+      },
+      delete: (...args) => {
+        const [key] = args;
+        return call('delete', args, () => this.#has(key) && this.#values.delete(key));
+      },
     };
   }
 

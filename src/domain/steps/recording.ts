@@ -62,7 +62,7 @@ export interface RecordedStep {
   isAfterWait?: boolean;
   /** The objects that are new or have changed since the previous step, by their reference. */
   objects: Record<number, ObjectState>;
-  /** The value that is returned or thrown. */
+  /** The value that is returned or thrown. Absent where a constructor, an initialiser or a generator just ends. */
   result?: Value;
   /** The lines printed since the previous step. */
   printed?: string[];
@@ -118,9 +118,13 @@ export interface Recording {
   openAt: number;
   /** Set if the call of the last step did not return and was stopped. */
   isStopped?: boolean;
+  /** Set if the test measures memory, which a recorded run does not. */
+  skipsMemoryCheck?: boolean;
+  /** Set if the failure does not identify a call, so that the one at `openAt` may be correct. */
+  isOpeningGuessed?: boolean;
   /** Says what was left out, if the run was too long to record. */
   cut?: string;
-  /** How the test ended in the recorded run. Absent if that run was stopped. */
+  /** How the test ended in the recorded run. Absent if that run was stopped, or passed without its memory check. */
   verdict?: Failure | 'passed';
   /** The number of cases or simulations that called the code. Only one is recorded. */
   caseCount?: number;

@@ -46,6 +46,7 @@ export type EngineEvent =
       failures: Failure[];
       value?: string;
       skipReason?: string;
+      measuresSpeed?: true;
       /** Replaces the test's output. */
       console?: ConsoleLine[];
     }

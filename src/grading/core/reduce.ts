@@ -49,6 +49,7 @@ export function reduce(report: Report, event: RunEvent): Report {
         ...(event.console && { console: event.console }),
         ...(event.value !== undefined && { value: event.value }),
         ...(event.skipReason !== undefined && { skipReason: event.skipReason }),
+        ...(event.measuresSpeed && { measuresSpeed: true }),
       }));
     case 'stage-finished':
       return withStage(report, event.stage, (stage) =>

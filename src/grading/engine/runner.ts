@@ -59,7 +59,9 @@ export function createRunner(stage: StageRun, config: object) {
     if (reported.has(id)) return;
     reported.add(id);
     if (outcome === 'passed') corePending.delete(id);
-    stage.host.emit({ type: 'test-finished', id, outcome, durationMs, failures, ...output });
+    const { measuresSpeed } = testCase.current;
+    const timing = outcome !== 'skipped' && measuresSpeed && { measuresSpeed };
+    stage.host.emit({ type: 'test-finished', id, outcome, durationMs, failures, ...output, ...timing });
   };
 
   return {

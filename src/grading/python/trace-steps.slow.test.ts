@@ -68,6 +68,7 @@ class Refusal(Exception):
 @logged
 def decorated(status):
     error = Refusal(status)
+def weigh(name, weight=2, *, limit=3, size=4): pass
 def fail(): raise KeyError("a")
 def recover():
     try: fail()
@@ -89,6 +90,7 @@ const files = {
 };
 const hidden = suiteOf('subject', {
   all: `py.look(); py.values(() => 1, { a: 1 }, new WeakMap()); py.fresh(); py.search(); py.numbers(); py.decorated(404);
+    py.weigh('a'); py.weigh('b', 2, { size: 5 });
     await Promise.all([py.wait('a'), py.wait('b')]);
     expect(py.recurse).toThrow(); py.fail();`,
   growing: 'py.collect()',
@@ -220,4 +222,9 @@ it('records a long list’s last item, and one whose index is in a variable', as
 it('names a decorated function, and shows the fields of an exception', async () => {
   const { steps } = await callOf('decorated(404)');
   expect(variablesAfter(steps.slice(0, -1))['error']).toBe('Refusal{status: 404, args: (404,)}');
+});
+
+it('lists only the arguments that the test passed', async () => {
+  const texts = (await all()).calls.map(({ text }) => text).filter((text) => text.startsWith('weigh'));
+  expect(texts).toEqual(["weigh('a')", "weigh('b', 2, size=5)"]);
 });

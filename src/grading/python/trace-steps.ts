@@ -9,6 +9,7 @@ interface PythonSide {
   start(
     beginCall: (name: string) => PythonCall | undefined,
     addOutgoing: (text: string) => void,
+    passArguments: (text: string | undefined) => void,
     limits: string,
   ): void;
 }
@@ -30,5 +31,10 @@ export function traceSteps(pyodide: PyodideInterface, recorder: StepRecorder, is
     return call && forPython(call);
   };
   const tracer = pyodide.pyimport('lockstep_bridge.steps.tracer') as PythonSide;
-  tracer.start(beginCall, (text) => recorder.addOutgoing?.(text), JSON.stringify(snapshotLimits));
+  tracer.start(
+    beginCall,
+    (text) => recorder.addOutgoing?.(text),
+    (text) => recorder.passArguments?.(text),
+    JSON.stringify(snapshotLimits),
+  );
 }

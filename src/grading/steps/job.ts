@@ -48,7 +48,6 @@ export interface StepsJob {
 
 export const refusals = {
   speed: 'This test measures speed, which recording its steps would distort.',
-  memory: 'This test measures memory, which recording its steps would distort.',
   noCalls: 'This test ended without running any of your functions.',
   stuck:
     'This test ran for too long, and was stopped. If you have changed your code, it may have an endless loop now. Run the tests again.',
@@ -59,7 +58,7 @@ export const refusals = {
 /** A recording without what `recordSteps` works out itself. `focus` is an index into its calls. */
 export type RawRecording = Pick<
   Recording,
-  'calls' | 'callCount' | 'caseCount' | 'steps' | 'isStopped' | 'handler'
+  'calls' | 'callCount' | 'caseCount' | 'steps' | 'isStopped' | 'skipsMemoryCheck' | 'handler'
 > & {
   focus?: number | undefined;
 };

@@ -52,4 +52,6 @@ export interface StepRecorder {
   print(text: string): void;
   /** Adds an outgoing call to the next step. The kit's test doubles already do this. */
   addOutgoing?(text: string): void;
+  /** Precedes a call to a function of the test. `text` has its arguments, if the test receives them in another form. */
+  passArguments?(text: string | undefined): void;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RecordedStep } from '../../domain/steps/recording.ts';
-import { openingStep } from './opening.ts';
+import { identifiesCall, openingStep } from './opening.ts';
 
 const calls = [
   { number: 0, text: 'app.get(1)', outcome: '{ a: 1, b: 2 }' },
@@ -37,4 +37,12 @@ it('ignores a response that work in the background creates after the call has re
   const late = { ...(steps[3] as RecordedStep), call: 1 };
   const failure = { kind: 'assertion', message: '', received: '302' } as const;
   expect(openingStep({ calls, steps: [...steps, late], callCount: 4 }, failure)).toBe(1);
+});
+
+it('opens at the first wrong item of a list of results, and is certain only of a named call', () => {
+  const recording = { calls, steps, callCount: 4 };
+  const failure = { kind: 'assertion', message: '', expected: '[404, 303]', received: '[302, 303]' } as const;
+  expect(openingStep(recording, failure)).toBe(1);
+  expect(identifiesCall(recording, failure)).toBe(false);
+  expect(identifiesCall(recording, { ...failure, failedCall: 'app.fetch(1)' })).toBe(true);
 });

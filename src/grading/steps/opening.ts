@@ -71,24 +71,69 @@ function isFailureOf(call: number, steps: readonly RecordedStep[], { kind, locat
   return frames.some(({ file }) => file === location.file);
 }
 
-function findFailedCall({ calls, steps }: RawRecording, failure: Failure): number {
+type Clue = (call: RecordedCall, index: number) => boolean;
+
+/** The last call that fits the first clue which any call fits. */
+const findCall = (calls: readonly RecordedCall[], clues: readonly Clue[]): number | undefined =>
+  clues.map((clue) => calls.findLastIndex(clue)).find((index) => index >= 0);
+
+const hasReturned = ({ outcome }: RecordedCall, value: string | undefined): boolean =>
+  outcome !== undefined && value !== undefined && wordsOf(outcome) === wordsOf(value);
+
+/** The call that has thrown the failure's error, or that the failure names. */
+function namedCall({ calls, steps }: RawRecording, failure: Failure): number | undefined {
+  const { failedCall } = failure;
+  const received = wrongItemOf(failure)?.item ?? failure.received;
+  return findCall(calls, [
+    ({ hasThrown }, index) => hasThrown === true && isFailureOf(index, steps, failure),
+    (call) => call.text === failedCall && hasReturned(call, received),
+    ({ text }) => text === failedCall,
+  ]);
+}
+
+/** The items of a printed list of primitives. */
+const itemsOf = (text = ''): string[] => /^\[([^[\]{}]+)\]$/.exec(text)?.[1]?.split(', ') ?? [];
+
+/** If the failure compares two such lists of one length: the received items, and the first that differs. */
+function wrongItemOf({
+  expected,
+  received,
+}: Failure): { items: string[]; index: number; item: string } | undefined {
+  const wanted = itemsOf(expected);
+  const items = itemsOf(received);
+  const index = items.findIndex((each, place) => each !== wanted[place]);
+  const item = items[index];
+  return item !== undefined && items.length === wanted.length ? { items, index, item } : undefined;
+}
+
+/** A call whose result looks like the wrong value, or else the last one. */
+function likelyCall({ calls, steps }: RawRecording, failure: Failure): number {
   const { failedCall, received } = failure;
   const status = /\bstatus(?:'?: |=)(\d+)/.exec(received ?? '')?.[1] ?? received;
   const statuses = statusesOf(steps);
   const earliest = commonValue.test(received ?? '') ? calls.length - recentCalls : 0;
-  const clues: ((call: RecordedCall, index: number) => boolean)[] = [
-    ({ hasThrown }, index) => hasThrown === true && isFailureOf(index, steps, failure),
-    ({ text }) => text === failedCall,
-    ({ outcome }, index) =>
-      index >= earliest &&
-      outcome !== undefined &&
-      received !== undefined &&
-      wordsOf(outcome) === wordsOf(received),
+  const callee = failedCall?.endsWith('(…)') ? failedCall.slice(0, -2) : undefined;
+  const isOfCallee = ({ text }: RecordedCall): boolean => callee !== undefined && text.startsWith(callee);
+  const wrong = wrongItemOf(failure);
+  const hasResult = (index: number, value: string): boolean =>
+    statuses.get(index) === value || calls[index]?.outcome === value;
+  const found = findCall(calls, [
+    (call) => isOfCallee(call) && hasReturned(call, received),
+    (call, index) => index >= earliest && hasReturned(call, received),
+    (_, index) => wrong?.items.every((item, place) => hasResult(index - wrong.index + place, item)) ?? false,
     (_, index) => status !== undefined && statuses.get(index) === status,
+    isOfCallee,
     ({ text }) => text.endsWith(')'),
-  ];
-  const matches = clues.map((clue) => calls.findLastIndex(clue));
-  return matches.find((index) => index >= 0) ?? calls.length - 1;
+  ]);
+  return found ?? calls.length - 1;
+}
+
+/** Whether the failure shows which call went wrong: one that it names, its trace's culprit, or one that did not end. */
+export function identifiesCall(recording: RawRecording, failure: Failure): boolean {
+  const { calls, focus, isStopped } = recording;
+  if (focus === undefined) return namedCall(recording, failure) !== undefined;
+  if (isStopped || failure.trace === undefined || calls[focus]?.hasThrown) return true;
+  return readTrace(failure.trace).culprit !== undefined;
 }
 
 /** The index of the step where the error arose that the last step throws. It may have passed through an `await`. */
@@ -100,7 +145,7 @@ export function firstOfLastThrows(steps: readonly RecordedStep[]): number {
 /** The step to show first: where the failed call was stopped, where its error arose, or else its first. */
 export function openingStep(recording: RawRecording, failure: Failure | undefined): number {
   const { calls, steps, focus, isStopped } = recording;
-  const call = focus ?? (failure ? findFailedCall(recording, failure) : 0);
+  const call = focus ?? (failure ? (namedCall(recording, failure) ?? likelyCall(recording, failure)) : 0);
   const own = steps.filter((step) => step.call === call);
   const last = own.at(-1);
   if (!last || (isStopped && last === steps.at(-1))) return steps.length - 1;

@@ -73,6 +73,7 @@ const recordingSchema = z.object({
   caseCount: count.optional(),
   steps: z.array(stepSchema).min(1),
   focus: count.optional(),
+  skipsMemoryCheck: z.boolean().optional(),
   isStopped: z.boolean().optional(),
 });
 

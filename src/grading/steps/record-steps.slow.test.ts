@@ -26,6 +26,7 @@ export class Box {
   *all() { while (true) yield 1; }
   async poll() { while (true) await null; }
   async wait() { await new Promise(() => {}); }
+  static Ring = class { constructor({ hash, spy }) { spy(hash('a')); } };
 }
 export async function serve(request, save) {
   save(await request.text());
@@ -149,7 +150,6 @@ it('opens at the handler of the culprit, or of a chosen event', async () => {
 
 it.each([
   ['measures speed', '() => kit.growth({})'],
-  ['measures memory', '() => kit.retention(() => {})'],
   ['may have an endless loop now', story('b.spin();')],
   ['without running any', '() => { throw new Error("no"); }'],
   ['a.test.ts, line 2', '{{'],
@@ -214,4 +214,46 @@ it('gives the plain name to none of several clocks', async () => {
     ['clock2', '9'],
     ['clock1', '5'],
   ]);
+});
+
+it('names the double that received a call, also before its namesakes exist', async () => {
+  const body = `const first = kit.virtualClock(5); first.advance(1); b.add(1);
+    for (const start of [6, 7, 8]) kit.virtualClock(start);
+    s.watch('clock', first).advance(2); b.add(2);`;
+  const { calls, steps } = await record({ ...(await requestFor(story(body), timeout)), failure: undefined });
+  expect(calls.flatMap(({ testActions = [] }) => testActions)).toEqual([
+    'clock1.advance(1)',
+    'clock1.advance(2)',
+  ]);
+  expect(steps.find(({ environment }) => environment)?.environment).toEqual([['clock1', '6']]);
+  expect(steps.at(-1)?.environment).toContainEqual(['clock1', '8']);
+});
+
+it('lists each call to a function among the options once', async () => {
+  const body = `s.create('ring', Box.Ring, { hash: () => 7, spy: s.spy('spy')[0] });`;
+  const { steps } = await record({ ...(await requestFor(story(body), timeout)), failure: undefined });
+  expect(steps.flatMap(({ outgoing = [] }) => outgoing)).toEqual(["hash('a') → 7", 'spy(7)']);
+});
+
+it('records a memory test without a verdict, and blames none of its calls', async () => {
+  const body = `expect(await kit.retention((track) => b.add(track('items', {})))).toEqual({ items: 'collected' });`;
+  expect(await record(await requestFor(story(body), { kind: 'assertion', message: 'leak' }))).toMatchObject({
+    texts: ['const b = new Box()', 'b.add({})'],
+    verdict: undefined,
+    skipsMemoryCheck: true,
+    isOpeningGuessed: true,
+  });
+});
+
+it('marks only the test that measures speed', async () => {
+  const { files } = await requestFor(`() => kit.growth({})); it('b', () => {}`, timeout);
+  const report = await grade({ files, stages: suites, limits, stopAtFailure: false }, runtime);
+  expect(report.stages[0]?.tests.map(({ measuresSpeed }) => measuresSpeed)).toEqual([true, undefined]);
+});
+
+it('marks an outcome that comes only after the step which lists its call', async () => {
+  const body = `let shown;
+    await serve({ text: () => 'hi' }, (text) => (shown = kit.showCall('put', [text]))); shown.returned(1);`;
+  const { steps } = await record({ ...(await requestFor(story(body), timeout)), failure: undefined });
+  expect(steps.flatMap(({ outgoing = [] }) => outgoing)).toEqual(["put('hi') → 1 (eventually)"]);
 });

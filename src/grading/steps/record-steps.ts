@@ -7,7 +7,7 @@ import { grade } from '../core/grade.ts';
 import type { Runtime, StageSuite } from '../core/runtime.ts';
 import { instrument } from './javascript/instrument.ts';
 import { refusals, withoutInstrumentation, type StepsJob, type StepsResult } from './job.ts';
-import { findBookmark, handlerOf, openingStep } from './opening.ts';
+import { findBookmark, handlerOf, identifiesCall, openingStep } from './opening.ts';
 import { readResult } from './read-result.ts';
 import { describeCut } from './step-log.ts';
 
@@ -68,10 +68,20 @@ export async function recordSteps(
   const bookmarked = bookmark && findBookmark(recording.calls, bookmark);
   if (bookmark && bookmarked === undefined)
     return recordSteps({ ...request, bookmark: undefined }, runtime, signal);
-  const { verdict } = second;
+  const verdict = recording.skipsMemoryCheck && second.verdict === 'passed' ? undefined : second.verdict;
   const shownFailure = verdict === 'passed' ? undefined : (verdict ?? failure);
   const openAt = openingStep({ ...recording, focus: bookmarked ?? second.recording.focus }, shownFailure);
-  return { ...recording, openAt, verdict, isAtBookmark: bookmark && true, cut: describeCut(recording) };
+  const isRequested = call !== undefined || event !== undefined;
+  const isOpeningGuessed =
+    shownFailure && !isRequested && !identifiesCall(second.recording, handler ? failure : shownFailure);
+  return {
+    ...recording,
+    openAt,
+    isOpeningGuessed,
+    verdict,
+    isAtBookmark: bookmark && true,
+    cut: describeCut(recording),
+  };
 }
 
 /** Makes a runtime instrument the learner's TypeScript. Python has its own tracing. */

@@ -47,6 +47,7 @@ export class Recorder implements StepRecorder, StepListener {
   /** The last case that has called the code, and the number of such cases. */
   #lastCase: CaseCalls<RunningCall> | undefined;
   #caseCount = 0;
+  #skipsMemoryCheck: true | undefined;
 
   constructor(job: StepsJob, emit: (event: StepsEvent) => void) {
     this.job = job;
@@ -95,9 +96,16 @@ export class Recorder implements StepRecorder, StepListener {
     this.running?.log?.addOutgoing({ text });
   }
 
+  passArguments(text: string | undefined): void {
+    this.environment.passedArguments = text;
+  }
+
   onMeasurement(what: 'speed' | 'memory'): void {
-    this.send({ refusal: what }, true);
-    throw new Error(refusals[what]);
+    if (what === 'speed') {
+      this.send({ refusal: what }, true);
+      throw new Error(refusals[what]);
+    }
+    this.#skipsMemoryCheck = true;
   }
 
   /** Formatting is slow, and the first run must time an endless loop as the second will run it. */
@@ -134,6 +142,7 @@ export class Recorder implements StepRecorder, StepListener {
         caseCount: this.#caseCount,
         focus: focus?.log?.index,
         isStopped,
+        skipsMemoryCheck: this.#skipsMemoryCheck,
       },
     };
   }

@@ -7,7 +7,7 @@ const plan = { calls: Array.from({ length: 12 }, (_, id) => ({ id, quota: 10 }))
 /** Generous, because this check is about behaviour. */
 const slowdown = 20;
 
-/** Runs a solution while its steps are recorded, and describes each failure. Tests of speed and memory do not count. */
+/** Runs a solution while its steps are recorded, and describes each failure. Tests of speed do not count. */
 export async function checkRecorded(request: GradeRequest, grader: Grader): Promise<string[]> {
   const { limits } = request;
   const longer = { ...limits, testMs: slowdown * limits.testMs, suiteMs: slowdown * limits.suiteMs };
@@ -20,7 +20,5 @@ export async function checkRecorded(request: GradeRequest, grader: Grader): Prom
   if (death) return [death.message];
   const results = stages.flatMap((stage) => [stage, ...stage.tests]);
   const problems = results.flatMap(({ id, failures: [first] }) => (first ? [`${id}: ${first.message}`] : []));
-  return problems.filter(
-    (problem) => !problem.includes(refusals.speed) && !problem.includes(refusals.memory),
-  );
+  return problems.filter((problem) => !problem.includes(refusals.speed));
 }

@@ -50,7 +50,7 @@ function actorBetween(before: RecordedStep | undefined, after: RecordedStep | un
   if (after.skipped) return { call, stack: [] };
   const goesOn = before.kind === 'line' || before.kind === 'resume';
   const frames = goesOn ? before.stack : before.stack.slice(0, -1);
-  // A frame may end without a step, as a field's initialiser does. Other code may have followed it.
+  // A frame may end without a step, as one that a stack overflow unwinds does. Other code may have followed it.
   const remains = (frame: Frame): boolean =>
     isRunning(frame) && after.stack.some((other) => other.id === frame.id && isRunning(other));
   return { call, stack: frames.slice(0, frames.findLastIndex(remains) + 1) };

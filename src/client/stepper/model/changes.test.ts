@@ -84,7 +84,7 @@ it.each(seeds)(
     const { falsehoods, credited } = checkStatements(await recordRun(source, 3, test));
     expect(runs[1]).toEqual(runs[0]);
     expect(falsehoods, source).toEqual([]);
-    const shared = runs[0]?.written.filter((value) => /^[12]\S* (?:state|outer|total)/.test(value));
+    const shared = runs[0]?.written.filter((value) => /^[12]\S* (?:state|outer|total|this)/.test(value));
     expect(
       shared?.filter((value) => !credited.has(value)),
       source,
@@ -162,10 +162,35 @@ it('does not credit a line with an earlier change to an object that it brings in
   expect(statementsOf(moments).join()).not.toContain('item.n');
 });
 
-it('does not credit a field’s initialiser with the fields after it', async () => {
-  const moments = await record('class A {\na = new Map();\nb = 1;\n}\nexport const main = () => new A();');
-  expect(statementsOf(moments).filter((text) => text.includes('this.b'))).toEqual([
-    'Changed by line 5: this.b new 1',
+it('credits each field and parameter property to its own line', async () => {
+  const moments = await record(`class A {
+    a = new Map();
+    b = 1;
+    constructor(
+      readonly c: number,
+    ) {} }
+    export const main = () => new A(2);`);
+  expect(statementsOf(moments)).toEqual([
+    'Changed by line 2: this.a new Map {}',
+    'Changed by line 3: this.b new 1',
+    'Changed by line 5: this.c new 2',
+  ]);
+});
+
+it('does not take a call in a default value for one of the test', async () => {
+  const [first] = await record('const one = () => 1; export function main(a, b = one()) {}', [7], 2);
+  expect(first?.run.calls.map(({ text }) => text)).toEqual(['main(7)']);
+});
+
+it('gives no result to a constructor or a closed generator', async () => {
+  const moments = await record(
+    'class A { constructor() {} *all() { yield 1; } } export function main() { const [a] = new A().all(); }',
+  );
+  const exits = moments.filter(({ step }) => step.kind === 'return');
+  expect(exits.map(({ frame, step }) => [frame.name, step.result])).toEqual([
+    ['A (constructor)', undefined],
+    ['all', undefined],
+    ['main', 'undefined'],
   ]);
 });
 

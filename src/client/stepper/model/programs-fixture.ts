@@ -35,6 +35,7 @@ export class ProgramWriter {
     this.#add(0, `export function ${name}(tag) {`, `def ${name}(tag):`);
     this.#add(1, 'const state = { a: 0, b: 0 };', 'state = types.SimpleNamespace(a=0, b=0)');
     this.#add(1, 'let outer = 0;', 'outer = 0');
+    this.#class();
     this.#function('items', 'generator', []);
     this.#function('plain', 'plain', ['items']);
     this.#function('slow', 'async', ['items', 'plain']);
@@ -53,6 +54,36 @@ export class ProgramWriter {
 
   #tag(slot: string): string {
     return `tag(${this.#via}, '${slot}')`;
+  }
+
+  /** Adds `build(via)`, which writes in each place of a class that is not a method. */
+  #class(): void {
+    const write = (): string => {
+      const target = this.#random.pick(['total', 'outer', 'state.a', 'state.b']);
+      return `${target} = ${this.#tag(target)}`;
+    };
+    if (this.#isPython) {
+      this.#add(1, `def build(via): state.a = ${this.#tag('state.a')}`);
+      return;
+    }
+    const isDerived = this.#random.pick([false, true]);
+    this.#add(1, 'function build(via,');
+    this.#add(2, `first = (${write()})) {`);
+    this.#add(2, `class Box ${isDerived ? 'extends Object ' : ''}{`);
+    const members = [
+      (name: string) => `${name} = ${this.#tag('this.field')};`,
+      (name: string) => `#${name} = (${write()})`,
+      (name: string) => `${name}: string;`,
+      (name: string) => `static ${name} = (${write()});`,
+      () => `static { ${write()}; }`,
+    ];
+    for (let index = 0; index < 5; index++) this.#add(3, this.#random.pick(members)(`member${index}`));
+    this.#add(3, `get value() { return (${write()}); }`);
+    this.#add(3, 'constructor(');
+    this.#add(4, `readonly property = ${this.#tag('this.property')},`);
+    this.#add(4, `{ option = (${write()}) } = {},`);
+    this.#add(3, isDerived ? `) { via = ${this.#via}; super(); } }` : ') {} }');
+    this.#add(2, `via = ${this.#via}; return new Box().value; }`);
   }
 
   #function(name: string, kind: 'plain' | 'async' | 'generator', helpers: string[]): void {
@@ -90,6 +121,7 @@ export class ProgramWriter {
       [true, `[0, 1].forEach(() => { ${target} = ${value}; });`, `${target} = (lambda: ${value})()`],
       [isAsync, `${target} = await ${value};`, `${target} = await asyncio.sleep(0, ${value})`],
       [isAsync, `await (${target} = ${value});`, `${target} = ${value}; await asyncio.sleep(0)`],
+      [depth === 2, `build(${this.#via});`],
       [helpers.includes('plain'), `plain(${this.#via});`],
       [helpers.includes('slow'), `await slow(${this.#via});`],
       [

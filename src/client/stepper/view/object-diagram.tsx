@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { fillLines, plural, truncate } from '../../../domain/text.ts';
 import { routeArrows, rowCentre, type ReferenceArrow, type Box } from '../model/arrows.ts';
 import { linkedObjectsAt, placeBoxes, pointersAt, rowsOf, sceneOf, sizes } from '../model/boxes.ts';
@@ -21,9 +21,6 @@ interface DiagramProps {
   onMove: (position: number) => void;
 }
 
-/** A drawing that is too wide shrinks to this share of its size, and then scrolls. */
-const minScale = 0.85;
-
 /** The linked objects as boxes and arrows, with their cycles in words, and as text. */
 export function ObjectDiagram({ moment, changes, onMove }: DiagramProps) {
   const { run, paths, frame } = moment;
@@ -39,29 +36,35 @@ export function ObjectDiagram({ moment, changes, onMove }: DiagramProps) {
   const lasting = cycles.filter(isLasting);
   const total = linkedObjectsAt(moment).length;
   const width = Math.max(0, ...[...places.values()].map((place) => place.x + place.width)) + sizes.gap;
-  const bottoms = boxes.map((box) => box.y + box.height + sizes.row);
+  const bottoms = [...places.values()].map((box) => box.y + box.height + sizes.row);
   const height = Math.max(0, ...bottoms, ...arrows.flatMap(({ points }) => points.map(({ y }) => y))) + 8;
   const held = refsIn(frame.variables);
   const isOnCycle = ({ from, row }: ReferenceArrow): boolean =>
     lasting.some(({ field, refs }) => field === row.field && refs.includes(from));
 
+  const [isEnlarged, setEnlarged] = useState(false);
   const viewport = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => keepInView(viewport.current, '[data-held=true]'), [moment]);
   return (
-    <section class="stepper-objects">
-      <h3>
-        Linked objects{' '}
-        {boxes.length < total && (
-          <span>
-            {boxes.length} of {total}, nearest to the variables
-          </span>
-        )}
-      </h3>
+    <section class="stepper-objects" data-enlarged={isEnlarged}>
+      <div class="stepper-head">
+        <h3>
+          Linked objects{' '}
+          {boxes.length < total && (
+            <span>
+              {boxes.length} of {total}, nearest to the variables
+            </span>
+          )}
+        </h3>
+        <button type="button" class="link stepper-enlarge" onClick={() => setEnlarged(!isEnlarged)}>
+          {isEnlarged ? 'Shrink' : 'Enlarge'}
+        </button>
+      </div>
       <div class="stepper-scroll" ref={viewport} role="group" aria-label="Linked objects" tabIndex={0}>
         {total === 0 && <p class="soft">None at this step.</p>}
         <svg
           viewBox={`0 0 ${width} ${height}`}
-          style={{ maxWidth: `${width}px`, minWidth: `${width * minScale}px` }}
+          style={{ '--width': `${width}px` }}
           role="img"
           aria-label={`${plural(boxes.length, 'object')} and ${plural(arrows.length, 'link')}, listed below as text`}
         >

@@ -14,7 +14,7 @@ interface PanelProps {
 }
 
 /** Centres an element in its panel if it is out of view. Unlike `scrollIntoView`, it never scrolls the dialog. */
-export function keepInView(panel: Element | null | undefined, selector: string): void {
+function centreIfHidden(panel: Element | null | undefined, selector: string): void {
   const target = panel?.querySelector(selector)?.getBoundingClientRect();
   if (!panel || !target) return;
   const view = panel.getBoundingClientRect();
@@ -22,6 +22,14 @@ export function keepInView(panel: Element | null | undefined, selector: string):
     panel.scrollTop += target.top - view.top - Math.max(0, view.height - target.height) / 2;
   if (target.left < view.left || target.right > view.right)
     panel.scrollLeft += target.left - view.left - (view.width - target.width) / 2;
+}
+
+/** Keeps an element in view, now and whenever its panel is resized. Returns the function that ends this. */
+export function keepInView(panel: Element | null | undefined, selector: string): () => void {
+  centreIfHidden(panel, selector);
+  const observer = new ResizeObserver(() => centreIfHidden(panel, selector));
+  if (panel) observer.observe(panel);
+  return () => observer.disconnect();
 }
 
 /** The test's calls with their results. Keys move between calls, so only the gaps are tab stops. */
@@ -126,7 +134,7 @@ export function CodePanel({
       element.ariaCurrent = index + 1 === line ? 'step' : null;
       element.toggleAttribute('data-ran', ran.has(index + 1));
     });
-    keepInView(host.current?.querySelector('pre'), '[aria-current]');
+    return keepInView(host.current?.querySelector('pre'), '[aria-current]');
   }, [moment, frame, html]);
   const goToLine = ({ target }: MouseEvent): void => {
     const index = lineElements().findIndex((element) => element.contains(target as Node));
@@ -135,7 +143,7 @@ export function CodePanel({
   };
   return (
     <section class="stepper-code">
-      <div class="stepper-code-head">
+      <div class="stepper-head">
         <h3>
           {file} <span class="stepper-legend">= statement has run</span>
         </h3>

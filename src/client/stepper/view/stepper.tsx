@@ -49,6 +49,7 @@ const keys: Record<string, StepperMove> = {
 function describeStep(moment: ProgramMoment): string {
   const { run, position, step, frame } = moment;
   const result = step.result === undefined ? '' : ` ${preview(moment, step.result).text}`;
+  if (step.kind === 'return' && step.result === undefined) return `${frame.name} ends`;
   if (step.kind === 'return' || step.kind === 'throw') return `${frame.name} ${step.kind}s${result}`;
   if (run.isStopped && position === run.steps.length - 1)
     return `stopped at line ${frame.line}, still in ${frame.name}`;

@@ -3,6 +3,7 @@
 import inspect
 from collections.abc import Callable
 from functools import lru_cache
+from types import FrameType
 from typing import Any
 
 from . import values
@@ -88,8 +89,18 @@ def _call(function: Callable[..., object], arguments: list[Any], given: int) -> 
         options = {python_name(key): value for key, value in fields.items() if value is not None}
         # An options object becomes keyword arguments, whether or not the parameters are keyword-only.
         if given > positional - bound or (function in exports and (not options or names & options.keys())):
-            return function(*arguments[: given - 1], **options)
+            arguments, keywords = arguments[: given - 1], options
+            return function(*arguments, **keywords)
     return function(*arguments)
+
+
+def passed_by(caller: FrameType | None) -> tuple[int, list[str]] | None:
+    """The number of positional arguments, and the keywords, if this frame is making a call for the suite."""
+    if caller and caller.f_code is handle.__code__:
+        return len(caller.f_locals["bare_arguments"]), []
+    if caller and caller.f_code is _call.__code__:
+        return len(caller.f_locals["arguments"]), list(caller.f_locals.get("keywords", ()))
+    return None
 
 
 @lru_cache

@@ -1,8 +1,8 @@
 /** Records the test doubles around the learner's code: their state, and the calls to them. */
-import type { Entry, ObjectState, RecordedStep } from '../../../domain/steps/recording.ts';
+import type { Entry, ObjectState, RecordedStep, Value } from '../../../domain/steps/recording.ts';
 import { plural, truncate } from '../../../domain/text.ts';
 import type { ShownCall } from '../../../kit/show.ts';
-import type { EnvironmentListener } from '../../../kit/step-hooks.ts';
+import type { EnvironmentListener, Receiver } from '../../../kit/step-hooks.ts';
 import { testCase, type TestCase } from '../../../kit/test-case.ts';
 import { inLanguage, wording } from '../../../kit/wording.ts';
 import type { ProtocolEffect } from '../../programs/protocol.ts';
@@ -22,12 +22,14 @@ interface Calls {
 interface Double {
   name: string;
   read: () => unknown;
+  /** Its rows in the steps so far, which are renamed with it. A node's state has none. */
+  rows?: Entry[];
 }
 
 /** References from here on cannot collide with those of a language's tracer. */
 const firstRef = 1_000_000_000;
-/** A test that creates a clock in each round of a loop shows only the latest ones, the newest first. */
-const maxNamesakes = 2;
+/** A test that creates a clock in each round of a loop shows only the latest ones, the newest first, and the one in use. */
+const maxNamesakes = 3;
 
 /** How a story writes the calls of Python's special methods. */
 const pythonOperators = new Map([
@@ -42,57 +44,84 @@ function textOf(value: unknown): string {
   return truncate(wording.python.wholeValue(value, Infinity), snapshotLimits.text);
 }
 
-function callText(name: string, args: readonly unknown[]): string {
-  const callee = wording.python?.call(name) ?? name;
-  return `${callee}(${args.map(textOf).join(', ')})`;
+const argumentsText = (args: readonly unknown[]): string => args.map(textOf).join(', ');
+
+const calleeText = (name: string): string => wording.python?.call(name) ?? name;
+
+/** A node's call to its env. Python's `delete` reaches the simulator as a `set` without a value. */
+function effectText(name: string, args: readonly unknown[]): string {
+  const isDelete = wording.python && name === 'env.storage.set' && args[1] === undefined;
+  return isDelete ? `env.storage.delete(${textOf(args[0])})` : `${calleeText(name)}(${argumentsText(args)})`;
 }
 
 export class Environment implements EnvironmentListener {
   readonly #calls: Calls;
   /** Each case's doubles, by the name that they asked for. */
   readonly #doubles = new WeakMap<TestCase, Map<string, Double[]>>();
-  readonly #refs = new Map<string, number>();
+  readonly #refs = new Map<string | Double, number>();
   /** The large maps, which are read again only after the test's code has run. */
   readonly #largeMaps = new Map<string, ObjectState>();
   #storyDepth = 0;
+  #stepCount = 0;
   /** The story's latest call, unless a function of the learner's has turned out to be its callee. */
   #storyCall: { line: Line; text: string; hasEnded?: boolean } | undefined;
-  #latestCall: Parameters<typeof callText> | undefined;
+  #latestCall: Parameters<typeof effectText> | undefined;
+  /** The double that was called last, by the name that it asked for. */
+  readonly #inUse = new Map<string, object>();
+  /** The arguments of the call that is being made, if the test receives them in another form. */
+  passedArguments: string | undefined;
 
   constructor(calls: Calls) {
     this.#calls = calls;
   }
 
-  addState(name: string, read: () => unknown): string {
+  addState(name: string, read: () => unknown): Receiver {
     const doubles = this.#doubles.get(testCase.current) ?? new Map<string, Double[]>();
     const namesakes = doubles.get(name) ?? [];
     const numbered = namesakes.length === 0 ? name : `${name}${namesakes.length + 1}`;
     // A suite may use the plain name for any of them, so the first must not keep it.
     const [first] = namesakes;
     if (first) first.name = `${name}1`;
-    namesakes.push({ name: numbered, read });
+    for (const row of first?.rows?.splice(0) ?? []) row[0] = `${name}1`;
+    const double = { plainName: name, name: numbered, read, rows: [] };
+    namesakes.push(double);
     doubles.set(name, namesakes);
     this.#doubles.set(testCase.current, doubles);
-    return numbered;
+    return double;
   }
 
-  addCall(name: string, args: readonly unknown[]): ShownCall {
+  addCall(name: string, args: readonly unknown[], receiver?: Receiver): ShownCall {
     this.invalidate();
     this.#latestCall = [name, args];
+    if (receiver) this.#inUse.set(receiver.plainName, receiver);
     const { running, latest } = this.#calls;
+    const passed = running && this.passedArguments;
+    this.passedArguments = undefined;
+    const storyCall = running || this.#storyCall?.hasEnded ? undefined : this.#storyCall;
+    const isStoryCall = receiver && storyCall?.text.startsWith(`${receiver.plainName}.${name}(`);
     // A story lists its own calls, and those of scripted nodes are in the replay.
     const isTestAction = !running && this.#storyDepth === 0 && !testCase.current.simulation;
-    const log = isTestAction ? latest?.log : running?.log;
+    const log = isTestAction || isStoryCall ? latest?.log : running?.log;
     if (!log) return notShown;
-    const line = { text: callText(name, args) };
-    if (isTestAction) log.addTestAction(line);
+    let rest = `(${passed ?? argumentsText(args)})`;
+    const line = {
+      get text() {
+        return calleeText(receiver ? `${receiver.name}.${name}` : name) + rest;
+      },
+    };
+    // The story does not know the receiver's number.
+    if (storyCall && isStoryCall) storyCall.line = line;
+    else if (isTestAction) log.addTestAction(line);
     else log.addOutgoing(line);
+    // The step that lists a slow call does not show its effect yet.
+    const start = this.#stepCount;
+    const delay = (): string => (this.#stepCount > start && !this.#calls.running ? ' (eventually)' : '');
     return {
       returned: (value) => {
-        line.text += ` → ${textOf(value)}`;
+        rest += ` → ${textOf(value)}${delay()}`;
       },
       threw: (error) => {
-        line.text += ` ${inLanguage('threw', 'raised')} ${wording.python?.value(error) ?? summarise(error)}`;
+        rest += ` ${inLanguage('threw', 'raised')} ${wording.python?.value(error) ?? summarise(error)}${delay()}`;
       },
     };
   }
@@ -100,7 +129,7 @@ export class Environment implements EnvironmentListener {
   addCrash(): void {
     const { latest } = this.#calls;
     if (latest?.log && latest.isHandling && this.#latestCall)
-      latest.log.call.crashedAfter = callText(...this.#latestCall);
+      latest.log.call.crashedAfter = effectText(...this.#latestCall);
   }
 
   addNodeCrash(node: string, lostWrites: number): void {
@@ -140,15 +169,22 @@ export class Environment implements EnvironmentListener {
 
   /** The state of the doubles, and the objects that it refers to. */
   read(pending: readonly ProtocolEffect[] = []): Pick<RecordedStep, 'environment' | 'objects'> {
+    this.#stepCount += 1;
     const node = testCase.current.simulation?.sim.handling?.process.id;
     const objects: RecordedStep['objects'] = {};
-    const environment = this.#shownDoubles(pending).map(({ name, read }): Entry => {
+    const valueOf = (double: Double): Value => {
+      const { name, read } = double;
       const state = this.#largeMaps.get(name) ?? guarded(() => stateOf(read()), '(not recorded)');
-      if (typeof state === 'string') return [name, state];
+      if (typeof state === 'string') return state;
       if (state.omitted && node === undefined) this.#largeMaps.set(name, state);
-      const ref = this.#refOf(`${node} ${name}`);
+      const ref = this.#refOf(double.rows ? double : `${node} ${name}`);
       objects[ref] = state;
-      return [name, { ref }];
+      return { ref };
+    };
+    const environment = this.#shownDoubles(pending).map((double) => {
+      const row: Entry = [double.name, valueOf(double)];
+      double.rows?.push(row);
+      return row;
     });
     return { environment: environment.length > 0 ? environment : undefined, objects };
   }
@@ -156,14 +192,18 @@ export class Environment implements EnvironmentListener {
   #shownDoubles(pending: readonly ProtocolEffect[]): Double[] {
     const sim = testCase.current.simulation?.sim;
     const ofNode = Object.entries(sim ? nodeState(sim, pending) : {});
-    const groups = [...(this.#doubles.get(testCase.current)?.values() ?? [])];
+    const groups = [...(this.#doubles.get(testCase.current) ?? [])];
     return [
       ...ofNode.map(([name, value]) => ({ name, read: () => value })),
-      ...groups.flatMap((namesakes) => namesakes.slice(-maxNamesakes).reverse()),
+      ...groups.flatMap(([name, namesakes]) =>
+        namesakes
+          .toReversed()
+          .filter((double, age) => age < maxNamesakes || double === this.#inUse.get(name)),
+      ),
     ];
   }
 
-  #refOf(key: string): number {
+  #refOf(key: string | Double): number {
     const ref = this.#refs.get(key) ?? firstRef + this.#refs.size;
     this.#refs.set(key, ref);
     return ref;

@@ -44,6 +44,8 @@ const programs = {
   'an empty function': `function f(){}const g=()=>{};return[f(),g()]`,
   finally: `function f(){try{return 1}finally{return 2}}function g(){try{throw 1}catch{return 3}finally{f()}}return[f(),g()]`,
   classes: `class A{#a=f();b=()=>this.#a;static c=1;static{A.c++}get d(){return 1}}class B extends A{e=super.d+1\n g=[this.e];constructor(public h=f()){f();super()}}function f(){return 7}const b=new B;return[b.b(),b.b.name,b.g,b.h,A.c]`,
+  'fields that throw or take a name': `class A{a=(()=>1);b=class{};c\n['d']=2;static e=()=>1}class B{a=1;b=null.x;c=2}try{new B}catch{}const a=new A;return[a.a.name,a.b.name,A.e.name,Object.keys(a)]`,
+  'default values': `function f(a,b=arguments.length,{c=this.n+b}={},d=a.x.y){var n;return[b,c,d]}try{f.call({n:1},{})}catch{}return[f.length,f.call({n:1},{x:{y:3}})]`,
   patterns: `const f=({a,b:[c]=[2],...d},[,e],...[g])=>[a,c,d,e,g];return f({a:1,z:3},[4,5],6)`,
   templates: 'const f=(a)=>`${a}${(()=>a)()}`;enum E{A}return f(E.A)',
   generators: `function*a(){try{const x=yield\nyield x}finally{yield 9}}function*b(){yield*a()}const i=b();return[i.next(),i.next(2),i.return(3),i.next()]`,

@@ -1,49 +1,25 @@
-import { parse, type AnyNode, type LabeledStatement, type Pattern } from 'acorn';
+import { parse, type AnyNode, type Pattern } from 'acorn';
 import MagicString from 'magic-string';
-import type { Declaration } from '../../../domain/steps/recording.ts';
 import { tracerName, tracerPackage } from '../job.ts';
+import { contextIn, entryAt, epilogue, readers, stepAt, type Context, type Wrapper } from './context.ts';
+import type { FrameKind } from './frame-kinds.ts';
+import { initialiserWrapper } from './initialisers.ts';
 import {
   childrenOf,
   definesPromiseMethod,
   ignoreTags,
   keyName,
   redeclaredIn,
-  isComputedField,
+  isConstructor,
   isFunction,
   isPromiseCallback,
-  endsWithFields,
   isLoop,
   isGenerated,
-  mentionsIn,
-  nameOf,
+  placeParameterProperties,
   originOf,
   variablesOf,
 } from './syntax.ts';
-import type { FunctionNode, Variable } from './syntax.ts';
-
-/** What surrounds a node. */
-interface Context {
-  /** Absent outside a function's body, where there are no steps. */
-  owner?: FunctionNode | undefined;
-  className?: string | undefined;
-  /** The function's loops around the node, innermost last. */
-  loops: AnyNode[];
-  /** The labelled statements around it. */
-  labelled: LabeledStatement[];
-  hasThis: boolean;
-  locals: Variable[];
-  /** The variables of the enclosing functions. */
-  captured: Variable[];
-  /** The module's variables. A function shows only those that it mentions. */
-  globals: Variable[];
-  /** If set, it also shows those that may change. */
-  showsState?: boolean;
-  /** If set, `a.catch(f)` may depend on the identity of `f`. */
-  hasOwnPromiseMethod?: boolean;
-}
-
-/** The code to insert before and after a node. */
-type Wrapper = [before: string, after: string];
+import type { FunctionNode } from './syntax.ts';
 
 /**
  * Makes each function of a compiled module report its steps to a `TracedFrame`, which the code calls `__frame`. It only
@@ -72,14 +48,14 @@ function addSteps(code: string, program: AnyNode, file: string, showsState: bool
       if (isGenerated(node)) continue;
       const inside = contextIn(node, parent, around);
       const wrappers = around.owner ? wrappersOf(node, parent, around) : [];
-      if (isComputedField(parent) && node === parent.value) wrappers.push(fieldWrapper(parent, around, file));
+      const initialiser = initialiserWrapper(node, parent, around, file);
+      if (initialiser) wrappers.push(initialiser);
+      if (isFunction(node) && isConstructor(parent)) placeParameterProperties(node, code);
       for (const [before] of wrappers) output.appendLeft(node.start, before);
       if (node.type === 'ClassBody') output.appendLeft(node.start + 1, `/*${tracerName}*/`);
       if (isFunction(node)) output.appendLeft(node.body.start, prologue(node, parent, inside, file));
       if (isFunction(node)) renameRedeclared(node, output);
       visitChildren(node, inside);
-      if (node.type === 'ClassBody' && endsWithFields(node))
-        output.appendLeft(node.end - 1, closingField(node, around, file));
       if (isFunction(parent) && node.type === 'BlockStatement')
         output.appendLeft(node.end - 1, `;__frame.end(${node.loc?.end.line},${readers(node.end, inside)})`);
       if (isFunction(node)) output.appendLeft(node.end, epilogue);
@@ -108,104 +84,27 @@ function renameRedeclared(node: FunctionNode, output: MagicString): void {
   }
 }
 
-function contextIn(node: AnyNode, parent: AnyNode, around: Context): Context {
-  const variables = variablesOf(node);
-  if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
-    return { ...around, className: nameOf(node, parent) };
-  if (node.type === 'LabeledStatement') return { ...around, labelled: [...around.labelled, node] };
-  if (!isFunction(node)) {
-    const loops = isLoop(node) ? [...around.loops, node] : around.loops;
-    const owner = loops.length === 0 ? around.owner : undefined;
-    return { ...around, loops, locals: [...around.locals, ...variables.map((each) => ({ ...each, owner }))] };
-  }
-  const mentions = new Set(mentionsIn(node));
-  return {
-    ...around,
-    loops: [],
-    owner: node,
-    hasThis: parent.type === 'MethodDefinition' || mentions.has('this'),
-    locals: variables.map((each) => ({ ...each, owner: node })),
-    captured: [...around.captured, ...around.locals],
-    globals: around.globals.filter(
-      ({ name, mayChange }) => mentions.has(name) || (around.showsState && mayChange),
-    ),
-  };
+function kindOf(node: FunctionNode, parent: AnyNode): FrameKind {
+  if (isConstructor(parent)) return 'constructor';
+  if ('kind' in parent && parent.kind === 'get') return 'getter';
+  return node.generator ? 'generator' : 'function';
 }
 
-/** The code for a function that reads the variables in scope at a position. Only a recorded call creates it. */
-function readers(position: number, { hasThis, locals, captured, globals }: Context): string {
-  const scopes: [Declaration['scope'], Variable[]][] = [
-    ['local', locals],
-    ['outer', captured],
-    ['module', globals],
-  ];
-  const names = new Set([...locals, ...captured, ...globals].map(({ name }) => name));
-  const fields = hasThis ? [`['this',()=>this,'local',0,0]`] : [];
-  for (const [scope, variables] of scopes) {
-    // A later variable shadows an earlier one, and an inner scope an outer one.
-    const visible = new Map(variables.map((variable) => [variable.name, variable]));
-    for (const { name, from, declaration, owner } of visible.values()) {
-      const isShadowed = !names.delete(name);
-      const hasValue = scope === 'local' ? from <= position : from < Infinity;
-      // A parameter's default value is evaluated before the frame exists.
-      const ownerId = owner && position >= owner.body.start ? `__id${owner.start}` : '';
-      if (hasValue && !isShadowed)
-        fields.push(
-          `['${name}',()=>${name},'${scope}',${declaration.start},${declaration.loc?.start.line},${ownerId}]`,
-        );
-    }
-  }
-  return `__frame.isRecorded&&(()=>[${fields.join()}])`;
-}
-
-const stepAt = (node: AnyNode, context: Context, position = node.start): string =>
-  `__frame.step(${node.loc?.start.line},${readers(position, context)})`;
-
-function entryAt(node: AnyNode, name: string, file: string, kind: string): string {
-  const site = JSON.stringify([name, file, node.loc?.start.line, kind]).slice(1, -1);
-  return `const __frame=${tracerName}.enter(${site});`;
-}
-
-function prologue(node: FunctionNode, parent: AnyNode, { className }: Context, file: string): string {
-  const kind = 'kind' in parent ? parent.kind : 'function';
-  const name = (kind === 'constructor' ? className : nameOf(node, parent)) ?? 'anonymous';
+function prologue(node: FunctionNode, parent: AnyNode, { ownerName }: Context, file: string): string {
+  const kind = kindOf(node, parent);
   const isArrow = node.type === 'ArrowFunctionExpression';
   const receiver = isArrow || kind === 'constructor' ? 'void 0' : 'this';
   const texts = isArrow ? node.params.map(argumentOf).join() : '...__frame.print(arguments)';
   const describe = `if(__frame.needsText)__frame.describe(${receiver},[${texts}]);`;
-  return `{${entryAt(node, name, file, kind)}const __id${node.start}=__frame.id;${describe}try`;
-}
-
-const epilogue = 'catch(error){__frame.fail(error);throw error}finally{__frame.leave()}}';
-
-const fieldContext: Context = {
-  hasThis: true,
-  locals: [],
-  captured: [],
-  globals: [],
-  loops: [],
-  labelled: [],
-};
-
-/** An invisible last field, which ends the construction of a class that has no constructor. */
-function closingField(body: AnyNode, { className = 'anonymous' }: Context, file: string): string {
-  const end = `__frame.end(${body.loc?.end.line},${readers(body.end, fieldContext)})`;
-  return `;#__end=(()=>{${entryAt(body, className, file, 'constructor')}try{${end}}${epilogue})();`;
-}
-
-/** Runs a field's initialiser in a frame of its own, as a part of the constructor's call. */
-function fieldWrapper(field: AnyNode, { className = 'anonymous' }: Context, file: string): Wrapper {
-  const entry = entryAt(field, className, file, 'field');
-  const step = stepAt(field, fieldContext);
-  return [
-    `(()=>{${entry}if(__frame.needsText)__frame.describe(void 0,[]);try{${step};return(`,
-    `)}${epilogue})()`,
-  ];
+  return `{${entryAt(node, ownerName, file, kind)}const __id${node.start}=__frame.id;${describe}try`;
 }
 
 /** The code for the text of an arrow function's argument. Of a destructured one, only the plainly named parts are known. */
 function argumentOf(parameter: Pattern): string {
   if (parameter.type === 'Identifier') return `...__frame.print([${parameter.name}])`;
+  // The value may be the default, so it is written as the parameter's and not as an argument.
+  if (parameter.type === 'AssignmentPattern' && parameter.left.type === 'Identifier')
+    return `'${parameter.left.name} = '+__frame.print([${parameter.left.name}])`;
   if (parameter.type === 'AssignmentPattern') return argumentOf(parameter.left);
   if (parameter.type === 'RestElement' && parameter.argument.type === 'Identifier')
     return `...__frame.print(${parameter.argument.name})`;

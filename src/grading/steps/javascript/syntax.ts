@@ -1,5 +1,5 @@
 /** Questions about a syntax tree: a node's children, its variables and a function's name. */
-import type { AnyNode, ClassBody, FunctionDeclaration, Pattern, PropertyDefinition } from 'acorn';
+import type { AnyNode, Class, FunctionDeclaration, Pattern, PropertyDefinition } from 'acorn';
 
 export type FunctionNode = Extract<AnyNode, { params: unknown }>;
 
@@ -44,8 +44,9 @@ export function mentionsIn(node: AnyNode): string[] {
   return childrenOf(node).flatMap(mentionsIn);
 }
 
-/** Whether the compiler wrote this call, for an import, an export or a private field. */
+/** Whether the compiler wrote this call or block, for an import, an export or a private field. */
 export function isGenerated(node: AnyNode): boolean {
+  if (node.type === 'StaticBlock') return mentionsIn(node)[0] === '__loader';
   if (node.type !== 'CallExpression') return false;
   const root = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;
   if (root.type !== 'Identifier') return false;
@@ -126,18 +127,43 @@ export function nameOf(node: AnyNode, parent: AnyNode): string | undefined {
   return isAssigned ? keyName(parent.left) : undefined;
 }
 
-/** Whether a node is an instance's field whose initialiser may run other code, or throw. */
-export function isComputedField(node: AnyNode): node is PropertyDefinition {
-  if (node.type !== 'PropertyDefinition' || node.static || !node.value) return false;
-  return (
-    !isFunction(node.value) && node.value.type !== 'ClassExpression' && mentionsIn(node.value).length > 0
-  );
+/** Whether evaluating an expression may run other code, change something, or throw. */
+export function mayHaveEffect(node: AnyNode): boolean {
+  if (isFunction(node) || node.type === 'ClassExpression') return false;
+  if (/^(?:Call|New|Member|Assignment|Update|TaggedTemplate)Expression$|^SpreadElement$/.test(node.type))
+    return true;
+  return childrenOf(node).some(mayHaveEffect);
 }
 
-/** Whether a class has such a field, and no constructor to end the construction. */
-export function endsWithFields({ body }: ClassBody): boolean {
-  const hasConstructor = body.some((member) => 'kind' in member && member.kind === 'constructor');
-  return !hasConstructor && body.some(isComputedField);
+/** Whether an expression is a function or class, which takes its name from what it is assigned to. */
+export const isDefinition = (node: AnyNode): boolean =>
+  node.type === 'ParenthesizedExpression'
+    ? isDefinition(node.expression)
+    : isFunction(node) || node.type === 'ClassExpression';
+
+/** A class's instance fields. None if they are only declared, and nothing can have seen the object without them. */
+export function steppedFieldsOf({ body, superClass }: Class): PropertyDefinition[] {
+  const fields = body.body
+    .filter((member) => member.type === 'PropertyDefinition')
+    .filter((field) => !field.static);
+  return superClass || fields.some(({ value }) => value) ? fields : [];
+}
+
+export const isConstructor = (node: AnyNode): boolean =>
+  node.type === 'MethodDefinition' && node.kind === 'constructor';
+
+/**
+ * Moves the assignments that the compiler has written for parameter properties to the lines of their parameters. It
+ * writes `;this.a = a` without a space, after the opening brace or after `super()`.
+ */
+export function placeParameterProperties({ params, body }: FunctionNode, code: string): void {
+  for (const parameter of params) {
+    const [name] = namesIn(parameter);
+    const assignment = childrenOf(body).find(({ start }) =>
+      code.startsWith(`;this.${name} = ${name};`, start - 1),
+    );
+    if (assignment) assignment.loc = parameter.loc;
+  }
 }
 
 /** Whether a node is an argument of `then`, `catch` or `finally`. */

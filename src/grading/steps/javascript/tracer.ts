@@ -1,6 +1,7 @@
 /** The functions that instrumented code calls: see `instrument.ts`. */
 import type { RecordedStep } from '../../../domain/steps/recording.ts';
 import { snapshotLimits, type Snapshot, type StepRecorder, type TracedCall } from '../language.ts';
+import { frameKinds, type FrameKind } from './frame-kinds.ts';
 import { refuseWhileReading } from './guard.ts';
 import { HeapReader, summarise } from './heap.ts';
 import { classNameOf } from './inspect.ts';
@@ -21,8 +22,8 @@ let continued: { call: TracedCall; origin: CodePlace | undefined } | undefined;
 /** How often code has started or resumed on an empty stack: in all, and up to each call's latest snapshot. */
 let turn = 0;
 const turns = new WeakMap<TracedCall, number>();
-/** The call that has begun with a field's initialiser, and that the class's constructor continues. */
-let construction: { name: string; call: TracedCall | undefined } | undefined;
+/** The call that has begun with fields or a default value, and that the function of this name continues. */
+let prepared: { name: string; call: TracedCall | undefined } | undefined;
 /** The recorded calls that have returned a promise whose value is not known yet. */
 const promised = new Map<TracedCall, unknown>();
 
@@ -37,19 +38,26 @@ function complete(completion: Completion, value: unknown): void {
   }
 }
 
-function beginCall(recorder: StepRecorder, name: string): TracedCall | undefined {
-  if (construction?.name !== name) return recorder.beginCall(name);
-  const { call } = construction;
-  construction = undefined;
-  return call;
+function beginCall(recorder: StepRecorder, name: string, kind: FrameKind): TracedCall | undefined {
+  const before = prepared;
+  prepared = undefined;
+  // Fields come first. If they come again, the constructor has failed to destructure its arguments.
+  return before?.name === name && kind !== 'fields' ? before.call : recorder.beginCall(name);
 }
 
 /** The package that instrumented code imports. */
 export const createTracer = (recorder: StepRecorder): object => ({
-  enter(name: string, file: string, line: number, kind: string): TracedFrame {
+  enter(name: string, file: string, line: number, kind: FrameKind): TracedFrame {
     refuseWhileReading();
-    return new TracedFrame(name, file, line, kind, top || continued ? undefined : beginCall(recorder, name));
+    return new TracedFrame(
+      name,
+      file,
+      line,
+      kind,
+      top || continued ? undefined : beginCall(recorder, name, kind),
+    );
   },
+  runningFrame,
 });
 
 export const runningFrame = (): TracedFrame | undefined => top;
@@ -74,8 +82,7 @@ class TracedFrame {
   #isLineRecorded = false;
   readonly #name: string;
   readonly #file: string;
-  /** As in a method's definition, such as `get` or `constructor`. `field` is an initialiser, after which more follows. */
-  readonly #kind: string;
+  readonly #kind: FrameKind;
   /** The call that began with this frame, if any. */
   readonly #ownCall: TracedCall | undefined;
   /** The call that its steps belong to. A generator's is that of the frame which resumed it. */
@@ -95,7 +102,7 @@ class TracedFrame {
   #callee: TracedFrame | undefined;
   #callback: Completion = {};
 
-  constructor(name: string, file: string, line: number, kind: string, call: TracedCall | undefined) {
+  constructor(name: string, file: string, line: number, kind: FrameKind, call: TracedCall | undefined) {
     this.#name = name;
     this.#file = file;
     this.#line = line;
@@ -115,8 +122,8 @@ class TracedFrame {
   describe(receiver: unknown, list: string[]): void {
     const owner = classNameOf(receiver).replace(/^[A-Z]+(?![a-z])|^./, (start) => start.toLowerCase());
     const callee = owner === '' ? this.#name : `${owner}.${this.#name}`;
-    const prefix = this.#kind === 'constructor' || this.#kind === 'field' ? 'new ' : '';
-    this.#ownCall?.describe(this.#kind === 'get' ? callee : `${prefix}${callee}(${list.join(', ')})`);
+    const prefix = frameKinds[this.#kind].constructs ? 'new ' : '';
+    this.#ownCall?.describe(this.#kind === 'getter' ? callee : `${prefix}${callee}(${list.join(', ')})`);
   }
 
   /** A line is about to run. */
@@ -166,20 +173,35 @@ class TracedFrame {
   leave(): void {
     this.#enterStack();
     const call = this.#ownCall;
-    if (this.#kind === 'field' && this.#exit === 'return') {
-      if (call) construction = { name: this.#name, call };
-      // The next part of the construction follows without a wait.
-      if (call) turns.delete(call);
+    if (frameKinds[this.#kind].isPrelude && this.#exit === 'return') {
+      this.#report('return', false);
+      if (call) prepared = { name: this.#name, call };
+      // The function follows without a wait.
+      if (!this.#caller && this.#call) turns.delete(this.#call);
       return this.#exitStack();
     }
     this.#report(this.#exit, call !== undefined && call === this.#call);
-    const hasOutcome = call?.isRecorded && (this.#kind !== 'constructor' || this.#exit === 'throw');
-    call?.end(this.#exit, hasOutcome ? summarise(this.#result) : undefined);
+    call?.end(this.#exit, call.isRecorded ? this.#outcome() : undefined);
     if (this.isRecorded && this.#exit === 'return') {
       if (call && isPromise(this.#result)) promised.set(call, this.#result);
       complete(this.#completion, this.#result);
     }
     this.#exitStack();
+  }
+
+  /** Whether it ends with a value that is worth showing. The caller of a constructor or generator never gets `undefined`. */
+  get #hasResult(): boolean {
+    return (
+      this.#exit === 'throw' ||
+      this.#result !== undefined ||
+      this.#kind === 'function' ||
+      this.#kind === 'getter'
+    );
+  }
+
+  #outcome(): string | undefined {
+    if (this.#kind === 'generator' && this.#exit === 'return') return 'Generator {…}';
+    return this.#hasResult ? summarise(this.#result) : undefined;
   }
 
   /** The function is about to be suspended by `await` or `yield`. */
@@ -285,7 +307,8 @@ class TracedFrame {
 
   #snapshot(kind: RecordedStep['kind'], call: TracedCall): Snapshot {
     const heap = new HeapReader();
-    const result = kind === 'return' || kind === 'throw' ? heap.add(this.#result) : undefined;
+    const isExit = kind === 'return' || kind === 'throw';
+    const result = isExit && this.#hasResult ? heap.add(this.#result) : undefined;
     const running = [this.#place()];
     for (let frame = this.#caller; frame; frame = frame.#caller) running.push(frame.#place());
     const hasWaited = (turns.get(call) ?? turn) !== turn;
@@ -302,7 +325,7 @@ class TracedFrame {
   #place(): CodePlace {
     return {
       id: this.id,
-      name: this.#name,
+      name: this.#name + (frameKinds[this.#kind].suffix ?? ''),
       file: this.#file,
       line: this.#line,
       scope: this.#scope,

@@ -156,7 +156,7 @@ export const createEnv = (sim: ClusterSimulation, incarnation: Incarnation): Env
     id: process.id,
     peers: freeze(peers),
     random: freeze(process.random),
-    storage: freeze(withShownCalls('env.storage', storage, ['set', 'sync'])),
+    storage: freeze(withShownCalls('env.storage', storage, ['get', 'set', 'sync'])),
     now: () => process.clock.read(sim.clock.now()),
     send: (to: string, message: unknown) => send(sim, incarnation, to, message),
     setTimer: (name: string, ms: number) => setTimer(sim, incarnation, name, ms),

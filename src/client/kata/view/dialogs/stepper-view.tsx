@@ -43,7 +43,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
   const { test } = request;
   const recording = result && 'recording' in result ? result.recording : undefined;
   const verdict = recording?.verdict ?? test.failures[0] ?? 'passed';
-  const passedText = recording ? 'This run passed.' : 'It passed in the last results.';
+  const passedText = recording?.verdict ? 'This run passed.' : 'It passed in the last results.';
   const notes = [
     stale && 'The results are out of date, but the stepper runs your current code.',
     ...(recording ? notesOn(recording, request) : []),
@@ -94,7 +94,7 @@ function RecordedSteps({ workspace, request, onDone }: StepperViewProps & { requ
 
 /** Says how the recorded run differs from the graded one, and where it opens. */
 function notesOn(
-  { verdict, caseCount = 1, isAtBookmark }: Recording,
+  { verdict, caseCount = 1, isAtBookmark, isOpeningGuessed, skipsMemoryCheck }: Recording,
   { test, bookmark }: KataStepsRequest,
 ): string[] {
   const [graded] = test.failures;
@@ -106,6 +106,9 @@ function notesOn(
   } else if (verdict && verdict.message !== graded?.message) {
     notes.push(graded ? 'This run’s message differs from the one in the results.' : 'This test fails now.');
   }
+  if (skipsMemoryCheck && !verdict)
+    notes.push('The stepper does not measure memory: the line above is from the last results.');
+  if (isOpeningGuessed) notes.push('The stepper cannot tell which call went wrong, so check the others too.');
   if (bookmark)
     notes.push(
       isAtBookmark

@@ -102,7 +102,9 @@ function testActions({ workspace, id, access, isFromFile }: StageProps) {
   // In an open assignment, a hidden test reveals its inputs only by failing.
   const hidesPassed = kind === 'submit' && workspace.kata.assignment === 'open';
   const stepping = (test: TestReport): Stepping | undefined =>
-    hidesPassed && test.outcome === 'passed' ? undefined : { workspace, request: { kind, test } };
+    test.measuresSpeed || (hidesPassed && test.outcome === 'passed')
+      ? undefined
+      : { workspace, request: { kind, test } };
   return access
     ? {
         onReveal,

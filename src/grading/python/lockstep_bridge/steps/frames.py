@@ -2,11 +2,13 @@
 
 import dis
 import inspect
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
 from types import CodeType, FrameType, ModuleType
 from typing import Any
 
+from ..calls import passed_by
 from ..names import WORKSPACE
 from .classes import is_shown, name_of
 from .decorators import decorated_by
@@ -61,15 +63,24 @@ def call_text(frame: FrameType) -> str:
         del positional[:1]
     if keywords:
         named.update(values[keywords])
-    arguments = [*map(text_of, positional), *(f"{name}={text_of(value)}" for name, value in named.items())]
-    return f"{call_name(frame)}({', '.join(arguments)})"
+    if passed := passed_by(frame.f_back):
+        count, given = passed
+        del positional[count:]
+        known = {**values, **named}
+        named = {name: known[name] for name in given if name in known}
+    return f"{call_name(frame)}({arguments_text(positional, named)})"
+
+
+def arguments_text(positional: Iterable[object], named: dict[str, object]) -> str:
+    keywords = [f"{name}={text_of(value)}" for name, value in named.items()]
+    return ", ".join([*map(text_of, positional), *keywords])
 
 
 def snapshot(kind: str, stack: Stack, result: object) -> dict[str, object]:
     """The recorder's `Snapshot`."""
     heap = Heap()
     taken: dict[str, object] = {"kind": kind}
-    if kind in ("return", "throw"):
+    if kind == "throw" or (kind == "return" and _has_result(stack[-1][0].f_code, result)):
         taken["result"] = heap.value(result)
     omitted = len(stack) - limits["frames"]
     if omitted > 0:
@@ -77,6 +88,12 @@ def snapshot(kind: str, stack: Stack, result: object) -> dict[str, object]:
         stack = [stack[0], *stack[omitted + 1 :]]
     innermost_first = [_describe(frame, invocation, heap) for frame, invocation in reversed(stack)]
     return {**taken, "stack": innermost_first[::-1], "objects": heap.objects()}
+
+
+def _has_result(code: CodeType, result: object) -> bool:
+    """The caller of a constructor or a generator does not get the None that it returns."""
+    is_generator = code.co_flags & (inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR)
+    return result is not None or not (is_generator or is_constructor(code))
 
 
 def _describe(frame: FrameType, invocation: Invocation, heap: Heap) -> object:

@@ -13,8 +13,19 @@ from typing import Any
 from lockstep.env import Env, Storage
 
 from ..names import WORKSPACE, is_own
-from ..values import dump
-from .frames import Invocation, Stack, call_name, call_text, file_of, is_constructor, line_of, snapshot
+from ..values import SuiteFunction, dump
+from .classes import name_of
+from .frames import (
+    Invocation,
+    Stack,
+    arguments_text,
+    call_name,
+    call_text,
+    file_of,
+    is_constructor,
+    line_of,
+    snapshot,
+)
 from .heap import identities
 from .readers import limits, text_of
 
@@ -31,6 +42,7 @@ _EFFECTS = {
 
 _begin_call: Any = None
 _add_outgoing: Any = None
+_pass_arguments: Any = None
 _ids = count(1)
 _stack: Stack = []
 _suspended: dict[int, Invocation] = {}
@@ -56,8 +68,9 @@ class _Call:
         self.snapshot_turn: int | None = None
 
 
-def start(begin_call: Any, add_outgoing: Any, snapshot_limits: str) -> None:
-    global _begin_call, _add_outgoing
+def start(begin_call: Any, add_outgoing: Any, pass_arguments: Any, snapshot_limits: str) -> None:
+    global _begin_call, _add_outgoing, _pass_arguments
+    _pass_arguments = pass_arguments
     _add_outgoing = add_outgoing
     _begin_call = begin_call
     limits.update(json.loads(snapshot_limits))
@@ -103,6 +116,9 @@ def _is_incidental(frame: FrameType) -> bool:
 
 
 def _on_start(code: CodeType, _offset: int) -> object:
+    if code is SuiteFunction.__call__.__code__:
+        _note_arguments(sys._getframe(1))
+        return None
     if not _is_traced(code):
         if code not in _EFFECTS:
             return _monitoring.DISABLE
@@ -120,9 +136,29 @@ def _on_start(code: CodeType, _offset: int) -> object:
 def _note_effect(frame: FrameType) -> None:
     global _pending_effects
     _pending_effects = frame.f_locals["self"]._effects
-    call = _stack[-1][1].call if _stack else None
-    if call and call.is_recorded:
+    if _is_recording():
         _add_outgoing(f"{_EFFECTS[frame.f_code]}.{call_text(frame)}")
+
+
+def _note_arguments(frame: FrameType) -> None:
+    """The test receives keyword arguments by position, with None for those that were left out."""
+    if _is_recording():
+        keywords = frame.f_locals["keywords"]
+        _pass_arguments(arguments_text(frame.f_locals["arguments"], keywords) if keywords else None)
+
+
+def _note_read(frame: FrameType, result: object) -> None:
+    """Lists a call of `Storage.get`, which the simulator never sees."""
+    if _is_recording():
+        as_type = frame.f_locals["as_type"]
+        type_text = name_of(as_type) if type(as_type) is type else "…"
+        rest = "" if as_type is Any else f", {type_text}"
+        _add_outgoing(f"env.storage.get({text_of(frame.f_locals['key'])}{rest}) → {text_of(result)}")
+
+
+def _is_recording() -> bool:
+    call = _stack[-1][1].call if _stack else None
+    return bool(call and call.is_recorded)
 
 
 def _push(frame: FrameType, invocation: Invocation) -> None:
@@ -230,6 +266,9 @@ def _on_yield(code: CodeType, _offset: int, _value: object) -> object:
 
 
 def _on_return(code: CodeType, _offset: int, result: object) -> object:
+    if code is Storage.get.__code__:
+        _note_read(sys._getframe(1), result)
+        return None
     if not _is_running(code):
         return _monitoring.DISABLE
     _leave("return", result)
