@@ -18,8 +18,12 @@ export function checkWhiteboard(
       const failure = await findStageFailure(loaded, approach, index, simulate);
       return { title: `${subject} passes`, problems: failure === undefined ? [] : [failure] };
     }
+    const title = `${subject} fails \`${fails}\``;
     const { problems } = await checkImpostor({ ...approach, name: id, belief: say, scenario: fails });
-    return { title: `${subject} fails \`${fails}\``, problems };
+    if (problems.length > 0 || index === 0) return { title, problems };
+    // An interview stops at the first stage that fails, so the learner would never see the stated failure.
+    const earlier = await findStageFailure(loaded, approach, index - 1, simulate);
+    return { title, problems: earlier === undefined ? [] : [`it fails an earlier stage first. ${earlier}`] };
   };
   const checks = (loaded.whiteboard ?? []).flatMap(({ stage, approaches }, index) =>
     approaches.map((approach) => checkApproach(approach, stage, index)),

@@ -126,3 +126,13 @@ it('reports a wrong approach that passes, and a sound one that fails', async () 
     'approach `rows` to `faults` passes',
   ]);
 });
+
+it('reports a wrong approach that fails an earlier stage before its own', async () => {
+  const simulate: Simulate = async () => ({ met: false, judged: true, violations: [], cost: 1, parts: {} });
+  const checks = await checkChallenge(await loadWith({ whiteboard }), simulate, true);
+  const problemsOf = (subject: string) => checks.find(({ title }) => title.includes(subject))?.problems;
+  expect(problemsOf('`two-writes` to `correct`')).toEqual([]);
+  expect(problemsOf('`two-writes` to `faults`')).toEqual([
+    expect.stringContaining('it fails an earlier stage first. `launch`'),
+  ]);
+});
