@@ -170,6 +170,8 @@ function formatMetrics(result: Measurement, withCosts: boolean): string[] {
         ([, count]) => count > 0,
       );
       const { worstWindow, recoveryMs } = stability;
+      // Only a request that succeeds has a latency.
+      if (errors === 1) return `${name}: errors ${formatPercent(errors)}`;
       return [
         `${name}: p99 ${formatDuration(latencyMs.p99)}, errors ${formatPercent(errors)}`,
         `worst window ${formatDuration(worstWindow.p99Ms)} and ${formatPercent(worstWindow.errors)}`,

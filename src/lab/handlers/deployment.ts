@@ -218,7 +218,7 @@ export class Deployment {
     }
     switch (kind) {
       case 'database': {
-        const db = new SimulatedDatabase(component, config.tables ?? {});
+        const db = new SimulatedDatabase(component, config.tables ?? {}, this.#run.journal);
         component.contents = db;
         this.stores.set(component, db);
         return (invocation) => createDatabaseClient(new DatabaseSession(db, invocation));

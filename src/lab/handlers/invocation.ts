@@ -300,6 +300,7 @@ export class Invocation {
         if (!end()) resolve(copy(value) as never);
       };
       const failed = (error: Error): void => {
+        if (step.note === unanswered) step.note = 'throws';
         if (!end()) reject(error);
       };
       work({ site, step, send: (task) => this.#send(task, site, step) }).then(returned, failed);

@@ -337,7 +337,7 @@ test('no call is blamed when the only instance dies', async () => {
   const parts = { api: { instances: 1, calls: [{ to: 'db' }] } };
   const { gives, handlers, story } = await count({ write: increment }, { parts, faults });
   expect([gives?.part, handlers.advice, handlers.stories[0]?.line]).toEqual(['api', undefined, undefined]);
-  expect(story).toContain('could not reach api');
+  expect(story).toContain('got a connection error from api');
 });
 
 test('`stopOnMiss` lets users repeat their requests during a fault whose errors are allowed', async () => {

@@ -21,7 +21,7 @@ export interface Access {
 export const relevance = { none: 0, failed: 1, repeated: 2, stale: 3, lost: 4, raced: 5 } as const;
 
 /** The note of a call until it returns. */
-export const unanswered = 'no response';
+export const unanswered = 'has not returned yet';
 
 /** What a story needs of one run of a handler. A request has several if it is retried or publishes messages. */
 export interface HandlerAttempt {

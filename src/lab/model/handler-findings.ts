@@ -58,6 +58,8 @@ export interface StoryStep {
   isPlainSend?: boolean;
   /** At most a few, with only the columns that matter. */
   rows?: StoryRow[];
+  /** How many rows, entries or objects it has changed besides those in `rows`. */
+  unlistedWrites?: number;
   /** Set if it is about items that have a history. `target` leads to them, or else their IDs do. */
   hasItems?: true;
   items?: string[];

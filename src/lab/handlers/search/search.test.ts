@@ -146,7 +146,7 @@ const flawed: Record<FaultKind, Flawed> = {
         await once(request, context);
       },
     },
-    shows: /no retry arrives[^]*could not reach/,
+    shows: /no retry arrives[^]*got a connection error/,
   },
   'crash-after-response': {
     handlers: ({ setTimeout }) => ({

@@ -9,7 +9,8 @@ const failureTexts: Partial<Record<FailureCause, string>> = {
   refused: 'was rejected by the overloaded',
   limited: 'was rate-limited by',
   open: 'was rejected by the open',
-  down: 'could not reach',
+  // The component may have crashed after it received the call.
+  down: 'got a connection error from',
 };
 
 /** Such as `timed out waiting for db`. */

@@ -3,6 +3,7 @@ import { print } from '../../../kit/print.ts';
 import type { ComponentState, Contents, Instance } from '../../engine/core/state.ts';
 import type { Tables } from '../../model/tables.ts';
 import type { Invocation, RunState } from '../invocation.ts';
+import type { Journal } from '../story/journal.ts';
 import { relevance, type Access, type TrailStep } from '../trail.ts';
 import { measure } from '../values.ts';
 import { expiryOf, Shard, type ShardChange } from './shard.ts';
@@ -42,6 +43,7 @@ export class SimulatedDatabase implements Contents {
   readonly component: ComponentState;
   readonly tables: readonly TableShape[];
   readonly shards: readonly Shard[];
+  readonly #journal: Journal;
   readonly #history = new Map<string, RowHistory>();
   readonly #writers = new WeakMap<ShardChange, Invocation>();
   /** Counts the changes of the primaries, so that a transaction checks only what may have changed. */
@@ -55,8 +57,9 @@ export class SimulatedDatabase implements Contents {
   /** Set once a row has a TTL. Its clock tells which rows are left in the end. */
   #runWithTtls: RunState | undefined;
 
-  constructor(component: ComponentState, tables: Tables) {
+  constructor(component: ComponentState, tables: Tables, journal: Journal) {
     this.component = component;
+    this.#journal = journal;
     this.tables = Object.entries(tables).map(
       ([name, table]) => new TableShape(name, table, component.shards),
     );
@@ -85,6 +88,13 @@ export class SimulatedDatabase implements Contents {
 
   replicated({ shard, copy }: Instance, version?: number): void {
     this.shards[shard]?.replay(copy, version);
+  }
+
+  crashed({ shard, copy }: Instance): void {
+    const { id, primary, shards } = this.component;
+    const role = copy === primary[shard] ? 'the primary' : 'a replica';
+    const place = shards > 1 ? ` of shard ${shard + 1}` : '';
+    this.#journal.addEvent(id, `${role}${place} crashes`, true);
   }
 
   promoted({ shard, copy }: Instance): void {

@@ -82,6 +82,18 @@ export function writesOf(step: TrailStep): Access[] {
   return (step.writes ?? []).map((describe) => describe());
 }
 
+/** What a step has changed. A transaction that writes a row several times changes it once. */
+export function changesOf(step: TrailStep): Access[] {
+  const changes = new Map<unknown, Access>();
+  for (const write of writesOf(step)) {
+    // Each write to a sorted set describes other members.
+    const item = write.isSortedSet ? write : itemOf(step, write);
+    const { before } = changes.get(item) ?? write;
+    changes.set(item, { ...write, before });
+  }
+  return [...changes.values()];
+}
+
 /** Whether a step has only written what was there already. */
 export function isIdleWrite(step: TrailStep): boolean {
   return step.writes !== undefined && writesOf(step).every(({ before, after }) => areEqual(before, after));

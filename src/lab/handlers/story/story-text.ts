@@ -1,3 +1,4 @@
+import { plural } from '../../../domain/text.ts';
 import type {
   HandlerStory,
   StoryCause,
@@ -16,8 +17,14 @@ export function formatStory({ steps }: HandlerStory): string[] {
   const indent = ' '.repeat(timeWidth + 7);
   return steps.flatMap((step) => {
     const changes = (step.rows ?? []).filter(({ isWrite }) => isWrite);
-    return [formatStep(step), ...changes.map((row) => indent + formatChange(row))];
+    const details = [...changes.map(formatChange), ...describeUnlistedWrites(step)];
+    return [formatStep(step), ...details.map((line) => indent + line)];
   });
+}
+
+/** One line if a step lists only some of its changes, and otherwise none. */
+export function describeUnlistedWrites({ rows, unlistedWrites }: StoryStep): string[] {
+  return rows && unlistedWrites ? [`and ${plural(unlistedWrites, 'more change')}`] : [];
 }
 
 function formatStep(step: StoryStep): string {

@@ -242,3 +242,49 @@ test('a story has the first use of an idempotency key that a third party knows',
     /to: 'ada'[^]*to: 'ben'.*is ignored/,
   );
 });
+
+test('a commit shows the net change of a row that it writes twice, and counts the rows that it leaves out', async () => {
+  const handlers: TestHandlers = {
+    write: (_, { db }) =>
+      db.transaction(async (tx: Stored) => {
+        for (const id of [1, 2, 3, 4]) await tx.counts.increment({ id }, { n: 5 });
+        await tx.counts.increment({ id: 1 }, { n: -2 });
+      }),
+    read: (_, { db }) => db.counts.get({ id: 1 }),
+  };
+  const { text } = await tell(handlers, (world) => world.call('write', {}), { parts: { db: { tables } } });
+  expect(text).toMatch(/\(commits\)\n +counts 1: absent → \{ n: 3 \}\n +and 3 more changes\n/);
+});
+
+test('a story accounts for every change of a row between two of its steps', async () => {
+  const handlers: TestHandlers = {
+    write: (n, { db }) => db.counts.increment({ id: 1 }, { n }),
+    async read(_, { db }) {
+      await db.counts.get({ id: 1 });
+      for (let id = 2; id < 20; id += 1) await db.counts.get({ id });
+      return db.counts.get({ id: 1 });
+    },
+  };
+  const writes = async (world: Stored) => {
+    await world.call('write', 1);
+    for (const n of [10, 20, 30]) void world.sleep(n / 10).then(() => world.call('write', n));
+  };
+  const { steps, text } = await tell(handlers, writes, { parts: { db: { tables } } });
+  const rows = steps.flatMap((step) => step.rows ?? []).filter(({ name }) => name === 'counts 1');
+  expect(text).toMatch(/db: (another write changes|2 other writes change) this data/);
+  expect(rows.slice(1).map(({ before }) => before)).toEqual(rows.slice(0, -1).map(({ after }) => after));
+});
+
+test('a story has the crash of a database', async () => {
+  const handlers: TestHandlers = {
+    write: (row, { db }) => db.counts.put(row),
+    read: (_, { db }) => db.counts.get({ id: 1 }),
+  };
+  const writes = async (world: Stored) => {
+    await world.call('write', { id: 1, n: 1 });
+    await world.sleep(2_000);
+  };
+  const faults = [{ does: 'die', kind: 'database', atMs: 200, forMs: 10 }];
+  const { text } = await tell(handlers, writes, { parts: { db: { tables } }, faults });
+  expect(text).toMatch(/! +db: the primary crashes/);
+});

@@ -5,7 +5,8 @@ import { attemptsIn, targetOf } from '../stepping/attempt-ref.ts';
 import { relevance, type Access, type TrailStep, type Trail } from '../trail.ts';
 import { findContributors, withSteps, type Contributors } from './contributors.ts';
 import { tellFaults } from './injected-faults.ts';
-import { itemOf, readsOf, writesOf, type Journal } from './journal.ts';
+import { changesOf, itemOf, readsOf, type Journal } from './journal.ts';
+import { findOmittedWrites, type ListedStep } from './omitted-writes.ts';
 import { Phrases } from './phrases.ts';
 import { ValuePrinter } from './readable.ts';
 import { findCacheFor, findRelatedSteps } from './related-steps.ts';
@@ -46,7 +47,10 @@ export function tellStory({ journal, injector }: RunState, failure: StoryFailure
   // What a write has started can go wrong after its response.
   const until = last?.isRead && !calls ? last.answeredAt : (failure.at ?? Infinity);
   const faults = injector?.steps ?? [];
-  const contributors = gatherSteps(journal, failure, faults, until);
+  const writes = failure.isAboutData === false ? undefined : new WriteIndex(journal, until);
+  const contributors: Contributors = writes
+    ? gatherSteps(journal, writes, failure, faults, until)
+    : { trails: [...evidence], links: [] };
   const trails = contributors.trails.toSorted((a, b) => (a.steps[0]?.order ?? 0) - (b.steps[0]?.order ?? 0));
   const shared = findSharedItems(contributors, faults);
   const own = trails.flatMap((trail) => (calls ? trail.steps : stepsToShow(trail, shared)));
@@ -73,9 +77,9 @@ export function tellStory({ journal, injector }: RunState, failure: StoryFailure
   // A batch of messages is one run of a handler for several requests.
   const labelOf = ({ causes }: TrailStep): string =>
     requests[trails.findIndex((trail) => causes.includes(trail))]?.label ?? '';
-  const describe = (step: TrailStep): StoryStep => {
+  const describe = ({ step, accesses }: ListedStep): StoryStep => {
     const { at, handler, component, result, note, isFault } = step;
-    const accesses = shownAccesses(step, shared);
+    const unlistedWrites = changesOf(step).length - accesses.length;
     const rows = accesses.map((access) => printer.row(access, step.writes !== undefined));
     return {
       atMs: at - origin,
@@ -91,13 +95,22 @@ export function tellStory({ journal, injector }: RunState, failure: StoryFailure
       isFault,
       isPlainSend: step.isPlainSend,
       rows: rows.length > 0 ? rows : undefined,
+      ...(unlistedWrites > 0 && { unlistedWrites }),
       ...linkToItems(step, accesses),
       call: calls?.find((sent) => sent.step === step)?.index,
     };
   };
   const logs = new Set(trails.flatMap((trail) => trail.logs).filter(({ at }) => at <= until));
-  const shown = [...steps, ...logs].sort(byTime);
-  const opening = Math.max(0, shown.indexOf(findOpening(steps, failure, faults) as TrailStep));
+  const listed = [...steps, ...logs]
+    .sort(byTime)
+    .map((step) => ({ step, accesses: shownAccesses(step, shared) }));
+  const omitted = writes ? findOmittedWrites(listed, writes) : [];
+  const shown = [...listed, ...omitted].sort((a, b) => byTime(a.step, b.step));
+  const openingStep = findOpening(steps, failure, faults);
+  const opening = Math.max(
+    0,
+    shown.findIndex(({ step }) => step === openingStep),
+  );
   const hits = failure.isAboutData === false ? [] : (injector?.hits ?? []).filter(({ at }) => at <= until);
   const cause = tellFaults(hits, steps, until, new Phrases(printer, labelOf));
   return { title, cause, line, origin, requests, steps: shown.map(describe), decisive: opening };
@@ -105,17 +118,15 @@ export function tellStory({ journal, injector }: RunState, failure: StoryFailure
 
 function gatherSteps(
   journal: Journal,
-  failure: StoryFailure,
+  index: WriteIndex,
+  { evidence, isException }: StoryFailure,
   faults: readonly TrailStep[],
   until: number,
 ): Contributors {
-  const { evidence, isAboutData = true, isException } = failure;
-  if (!isAboutData) return { trails: [...evidence], links: [] };
   const last = evidence.at(-1);
   // A cached response shows what the request that produced it has read.
   const cacheFor = last && findCacheFor(journal, last);
   const witnesses = [...evidence, ...(cacheFor?.causes ?? [])];
-  const index = new WriteIndex(journal, until);
   const contributors = findContributors(journal, index, witnesses, faults, until);
   if (isException) return contributors;
   const isAnswer = last?.answeredAt === until;
@@ -131,7 +142,7 @@ function gatherSteps(
 const byTime = (a: TrailStep, b: TrailStep): number => a.at - b.at || a.order - b.order;
 
 function accessesOf(step: TrailStep): Access[] {
-  return step.writes ? writesOf(step) : readsOf(step);
+  return step.writes ? changesOf(step) : readsOf(step);
 }
 
 /** The rows, entries and objects that one step of the story writes and another uses, or that a fault has hit. */

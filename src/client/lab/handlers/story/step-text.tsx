@@ -1,5 +1,6 @@
 import { InlineCode } from '../../../ui/inline-code.tsx';
 import { formatStoryTime } from '../../../../lab/handlers/story/readable.ts';
+import { describeUnlistedWrites } from '../../../../lab/handlers/story/story-text.ts';
 import type { StoryRow, StoryStep } from '../../../../lab/model/handler-findings.ts';
 import { actorOf, compareRow, type FieldChange } from './story-layout.ts';
 
@@ -99,6 +100,11 @@ export function StepText({ step, operation, onHistory }: StepTextProps) {
       </p>
       {rows.map((row) => (
         <Row key={row.name} row={row} onHistory={onHistory} />
+      ))}
+      {describeUnlistedWrites(step).map((text) => (
+        <p key={text} class="story-row is-write story-note">
+          {text}
+        </p>
       ))}
     </div>
   );
