@@ -5,17 +5,17 @@ import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
-import { runCommand, runLockstep, type Outcome } from '../../src/testing/command-line.ts';
+import { runCommand, runLockstep, type CommandOutcome } from '../../src/testing/command-line.ts';
 import { tempFolderForFile } from '../../src/testing/temp-folder.ts';
 
 const home = tempFolderForFile('Zoë Ash ');
 const env = { ...process.env, HOME: home, USERPROFILE: home };
 
-const lockstep = (...args: string[]): Promise<Outcome> => runLockstep(args, { cwd: home, env });
-const testIn = (cwd: string): Promise<Outcome> =>
+const lockstep = (...args: string[]): Promise<CommandOutcome> => runLockstep(args, { cwd: home, env });
+const testIn = (cwd: string): Promise<CommandOutcome> =>
   runCommand(process.execPath, ['lockstep.mjs', 'test'], { cwd, env });
 
-function expectOutcome({ code, out, err }: Outcome, expectedCode: number, text: RegExp): void {
+function expectOutcome({ code, out, err }: CommandOutcome, expectedCode: number, text: RegExp): void {
   expect(out + err).toMatch(text);
   expect(code, out + err).toBe(expectedCode);
 }

@@ -1,6 +1,6 @@
 /** The part of the proof that shows that each approach of a mock interview passes or fails as `interview.yaml` says. */
 import type { Simulate } from '../../lab/challenge/judge.ts';
-import type { Impostor } from '../../lab/challenge/schema.ts';
+import type { ChallengeImpostor } from '../../lab/challenge/schema.ts';
 import type { Approach } from '../../lab/interview/whiteboard.ts';
 import type { LoadedChallenge } from '../../loaders/challenges/challenges.ts';
 import type { CheckResult } from '../check-results.ts';
@@ -9,7 +9,7 @@ import { findStageFailure } from './check-working-designs.ts';
 export function checkWhiteboard(
   loaded: LoadedChallenge,
   simulate: Simulate,
-  checkImpostor: (impostor: Impostor) => Promise<CheckResult>,
+  checkImpostor: (impostor: ChallengeImpostor) => Promise<CheckResult>,
 ): Promise<CheckResult[]> {
   const checkApproach = async (approach: Approach, stage: string, index: number): Promise<CheckResult> => {
     const { id, fails, say } = approach;

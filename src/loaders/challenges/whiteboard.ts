@@ -1,6 +1,6 @@
 /** Validates the `whiteboard` of `interview.yaml`, and derives the design of each approach. */
 import { withKinds } from '../../lab/challenge/rules.ts';
-import type { Challenge, NamedDesign, Stage } from '../../lab/challenge/schema.ts';
+import type { Challenge, ChallengeStage, NamedDesign } from '../../lab/challenge/schema.ts';
 import { findDesignProblems } from '../../lab/challenge/validate.ts';
 import {
   isSound,
@@ -64,7 +64,7 @@ function deriveApproach(
   return { ...claims, id, parts, handlers };
 }
 
-function findQuestionProblems({ scenarios }: Stage, question: WrittenQuestion): string[] {
+function findQuestionProblems({ scenarios }: ChallengeStage, question: WrittenQuestion): string[] {
   const problems: string[] = [];
   const approaches = Object.values(question.approaches);
   if (approaches.length < minApproaches || approaches.length > maxApproaches)
