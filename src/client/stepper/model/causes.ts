@@ -75,33 +75,50 @@ export function causeAmong(actors: readonly StepActor[], position: number): Caus
   };
 }
 
-/** All code that may have changed a value between two positions, and the cause of its last change. */
-export function traceChange(
-  run: IndexedRun,
-  probe: Probe,
-  from: number,
-  to: number,
-): { actors: StepActor[]; cause: Cause } {
-  const actors: StepActor[] = [];
-  const causes: Cause[] = [];
+/** The code that may have made a change, and what is known about the code that made it last. */
+interface Attribution {
+  actors: StepActor[];
+  cause: Cause;
+}
+
+/** One for each time that a value has changed between two positions. */
+function findEdits(run: IndexedRun, probe: Probe, from: number, to: number): Attribution[] {
+  const edits: Attribution[] = [];
   let seen: { position: number; value: Reading | undefined } = { position: from, value: probe(from) };
   for (let position = from + 1; position <= to; position++) {
     const value = probe(position);
     if (value === undefined || isUndecided(seen.value, value)) continue;
     if (hasChanged(seen.value, value)) {
-      const suspects = actorsBetween(run, seen.position, position);
-      actors.push(...suspects);
-      causes.push(causeAmong(suspects, seen.position));
+      const actors = actorsBetween(run, seen.position, position);
+      edits.push({ actors, cause: causeAmong(actors, seen.position) });
     }
     seen = { position, value };
   }
-  const last = causes.at(-1);
-  if (!last) {
+  return edits;
+}
+
+/**
+ * Attributes the change of a value between two positions. `contents` read what is shown of the objects that were
+ * assigned, because later lines may have changed those.
+ */
+export function traceChange(
+  run: IndexedRun,
+  probe: Probe,
+  contents: readonly Probe[],
+  from: number,
+  to: number,
+): Attribution {
+  const assignments = findEdits(run, probe, from, to);
+  const assignment = assignments.at(-1);
+  if (!assignment) {
     const all = actorsBetween(run, from, to);
     return { actors: all, cause: causeAmong(all, from) };
   }
-  const isLastOfSeveral = causes.some(
-    ({ call, frame }) => call !== last.call || frame?.line !== last.frame?.line,
+  const later = contents.flatMap((each) => findEdits(run, each, assignment.cause.position + 1, to));
+  const edits = [...assignments, ...later.toSorted((a, b) => a.cause.position - b.cause.position)];
+  const last = (edits.at(-1) ?? assignment).cause;
+  const isLastOfSeveral = edits.some(
+    ({ cause }) => cause.call !== last.call || cause.frame?.line !== last.frame?.line,
   );
-  return { actors, cause: { ...last, isLastOfSeveral } };
+  return { actors: edits.flatMap(({ actors }) => actors), cause: { ...last, isLastOfSeveral } };
 }

@@ -230,3 +230,35 @@ it('names the file of a calling line that is in another one', async () => {
   const elsewhere = { ...moment, frame: { ...moment.frame, file: 'b.ts' } };
   expect(changesAt(elsewhere).title).toBe('Changed by line 4 of a.ts');
 });
+
+it('does not credit the line that assigned an object with its later contents', async () => {
+  const moments = await record(
+    'export function main(box) {\nbox.votes = { yes: 0 };\nbox.votes.yes += 1;\nreturn; }',
+    [{ votes: null }],
+  );
+  const end = moments.at(-1) as ProgramMoment;
+  const changes = changesAt(end);
+  const told = changes.list.map(({ path, after, cause }) => [
+    path,
+    after,
+    describeCause(cause, changes, end),
+  ]);
+  expect(told).toEqual([['box.votes', '{yes: 1}', 'last by line 3']]);
+});
+
+it('shows no iterator as an empty object', async () => {
+  const moments = await record(
+    'function* none() {}\nexport function main() {\nconst a = none();\nconst b = new Map().keys();\nreturn; }',
+  );
+  expect(statementsOf(moments)).toEqual([
+    'Changed by line 3: a new Generator {…}',
+    'Changed by line 4: b new Map Iterator {…}',
+  ]);
+});
+
+it('lists the first field of an error as a change', async () => {
+  const moments = await record(
+    'class Gone extends Error { constructor() {\nsuper();\nthis.status = 410;\nreturn; } }\nexport const main = () => void new Gone();',
+  );
+  expect(statementsOf(moments)).toContain('Changed by line 3: this.status new 410');
+});

@@ -2,7 +2,7 @@ import type { Entry } from '../../../domain/steps/recording.ts';
 import { environmentChanges, variableChanges } from './assignments.ts';
 import { baselineOf, type Baseline } from './baseline.ts';
 import { actorsBetween, causeAmong, traceChange, type StepActor, type Cause } from './causes.ts';
-import { objectChanges, type Finding } from './differences.ts';
+import { contentProbes, objectChanges, type Finding } from './differences.ts';
 import { refsIn } from './heap.ts';
 import { momentAt, type ProgramMoment } from './run.ts';
 
@@ -77,11 +77,11 @@ export function changesAt(now: ProgramMoment): Changes {
     ...variableChanges(earlier, now),
     ...environmentChanges(earlier, now),
   ];
-  const list = findings.map(({ path, before, after, probe }) => ({
+  const list = findings.map(({ path, before, after, entries, probe }) => ({
     path,
     before,
     after,
-    ...traceChange(now.run, probe, earlier.position, now.position),
+    ...traceChange(now.run, probe, contentProbes(now.run, entries), earlier.position, now.position),
   }));
   const outgoing = outgoingSince(earlier, now);
   const isBySubject = [...list, ...outgoing].every(({ actors }) => actors.every(baseline.includes));

@@ -1,9 +1,9 @@
 /** Compares two states of an object. */
 import type { Entry, ObjectState, Value } from '../../../domain/steps/recording.ts';
 import { someObject, type Probe, type Reading } from './causes.ts';
-import { identityOf, keyText, pathTo } from './heap.ts';
+import { heapAt, identityOf, keyText, pathTo, refsIn } from './heap.ts';
 import { linkedName, preview, previewObject } from './preview.ts';
-import { momentAt, stateAt, type ProgramMoment } from './run.ts';
+import { momentAt, stateAt, type IndexedRun, type ProgramMoment } from './run.ts';
 
 /** A variable, field or item that has changed. An added one has no `before`, and a removed one no `after`. */
 export interface Finding {
@@ -102,6 +102,17 @@ export function describeValues(
   const before = old && preview(earlier, old[1], valueRoom).text;
   const after = current && preview(later, current[1], valueRoom).text;
   return { before, after: before === after ? `another ${after}` : after };
+}
+
+/** Probes for the texts of the objects in these entries. */
+export function contentProbes(run: IndexedRun, entries: readonly Entry[]): Probe[] {
+  const refs = refsIn(entries);
+  return refs.map((ref) => (position) => {
+    if (!stateAt(run, position, ref)) return undefined;
+    const { text } = preview({ run, heap: heapAt(run.versions, position) }, { ref }, valueRoom);
+    // An inner object that crosses a step's limit changes the text, but nothing in the program.
+    return /[[{(]…/.test(text) ? undefined : text;
+  });
 }
 
 /** The former index of a map's or set's last entry, if it has overtaken another. */

@@ -2,6 +2,8 @@ import { isItem, type Entry, type ObjectState, type Value } from '../../../domai
 import { truncate } from '../../../domain/text.ts';
 import type { ProgramMoment } from './run.ts';
 
+type PreviewSource = Pick<ProgramMoment, 'run' | 'heap'>;
+
 /** A value on one line. */
 export interface Preview {
   text: string;
@@ -10,7 +12,7 @@ export interface Preview {
 }
 
 /** A linked object's label and, to recognise it by, its first number or string: `Node 2 ('b')`. */
-export function linkedName({ run, heap }: ProgramMoment, ref: number): string | undefined {
+export function linkedName({ run, heap }: PreviewSource, ref: number): string | undefined {
   const label = run.labels.get(ref);
   if (!label) return undefined;
   const primitives = (heap(ref)?.entries ?? []).flatMap(([, value]) =>
@@ -21,7 +23,7 @@ export function linkedName({ run, heap }: ProgramMoment, ref: number): string | 
 }
 
 /** Previews a value in about `room` characters. A primitive is never shortened, and a linked object is only named. */
-export function preview(moment: ProgramMoment, value: Value, room = 60): Preview {
+export function preview(moment: PreviewSource, value: Value, room = 60): Preview {
   if (typeof value === 'string') return { text: value, isWhole: true };
   const name = linkedName(moment, value.ref);
   if (name) return { text: name, isWhole: true };
@@ -29,7 +31,7 @@ export function preview(moment: ProgramMoment, value: Value, room = 60): Preview
   return state ? previewObject(moment, state, room) : { text: '(not recorded)', isWhole: true };
 }
 
-export function previewObject(moment: ProgramMoment, state: ObjectState, room: number): Preview {
+export function previewObject(moment: PreviewSource, state: ObjectState, room: number): Preview {
   const size = state.entries.length + (state.omitted ?? 0);
   const parts: string[] = [];
   let left = room - state.name.length - 2;
@@ -50,7 +52,7 @@ export function previewObject(moment: ProgramMoment, state: ObjectState, room: n
   return { text: `${name}${count} ${body}`.trimStart(), isWhole: isWhole || state.entries.length === 0 };
 }
 
-function previewEntry(moment: ProgramMoment, { kind }: ObjectState, entry: Entry, room: number): Preview {
+function previewEntry(moment: PreviewSource, { kind }: ObjectState, entry: Entry, room: number): Preview {
   const value = preview(moment, entry[1], room);
   if (isItem({ kind }, entry[0])) return value;
   const key = preview(moment, entry[0], room);

@@ -61,6 +61,14 @@ function classOf(object: object): object | undefined {
   return typeof constructor === 'function' ? constructor : undefined;
 }
 
+/** The name of a built-in object that has no class, such as a generator or an array's iterator. */
+function inheritedTagOf(object: object): string | undefined {
+  const prototype = getPrototypeOf(object);
+  if (!prototype) return undefined;
+  const tag = ownValue(prototype, Symbol.toStringTag);
+  return typeof tag === 'string' ? truncate(tag, snapshotLimits.text) : inheritedTagOf(prototype);
+}
+
 function nameOf(callable: object | undefined): string {
   const name = callable && ownValue(callable, 'name');
   return typeof name === 'string' ? truncate(name, snapshotLimits.text) : '';
@@ -93,6 +101,8 @@ function inspectObject(object: object): ObjectContents | string {
   const collection = collectionOf(object, name);
   if (collection) return isLearners ? withFields(collection, object) : collection;
   if (constructor && !isLearners) return httpContents(object) ?? opaqueText(object, name);
+  const tag = constructor ? undefined : inheritedTagOf(object);
+  if (tag) return `${tag} {…}`;
   const contents = withFields({ kind: 'object', name, members: [], size: 0 }, object);
   return isLearners ? contents : withoutInternals(contents);
 }
@@ -161,14 +171,13 @@ function withoutInternals(contents: ObjectContents): ObjectContents | string {
 /** Hardening has turned their prototypes' `constructor` into a getter. */
 const errorClasses = [RangeError, TypeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
 
-/** An error is text, unless the learner's class gives it fields. */
+/** An error is text, unless the learner has written its class, which may give it fields at any time. */
 function inspectError(error: Error): ObjectContents | string {
   const summary = errorText(error);
   const constructor = classOf(error);
   if (!constructor || authorOf(constructor) !== 'learner') return summary;
   const all = withFields({ kind: 'object', name: nameOf(constructor), members: [], size: 0 }, error);
   const fields = all.members.filter(([key]) => !builtInErrorFields.has(key));
-  if (fields.length === 0) return summary;
   const members: Member[] = [...fields, ['message', ownValue(error, 'message') ?? '']];
   return { ...all, members, size: members.length, summary };
 }

@@ -130,11 +130,9 @@ def _exception_text(error: BaseException) -> str:
     return f"{name}: {', '.join(parts)}" if parts else name
 
 
-def _read_exception(layout: Layout, error: BaseException) -> str | Contents:
-    """An exception is text, unless the learner's class gives it fields."""
+def _read_exception(layout: Layout, error: BaseException) -> Contents:
+    """For an exception of the learner's class, which may give it fields at any time. Others are text."""
     fields = layout.fields(error)
-    if not fields:
-        return _exception_text(error)
     arguments = vars(BaseException)["args"].__get__(error)
     return Contents("object", name_of(type(error)), {**fields, "args": arguments})
 
