@@ -53,6 +53,12 @@ describe('a read takes 1 ms, and 0.01 ms for each further row that it examines',
     );
   });
 
+  test('an index whose columns are in the wrong order is named as such', async () => {
+    const posts = { ...byId, indexes: [{ columns: ['id', 'author'] }] };
+    const { reasons } = await measure({ tables: { posts } }, (db, author) => db.posts.query({ author }));
+    expect(reasons).toContain('serves `author`. An index has the order `id`, `author`, and');
+  });
+
   test('an index ends the scans, but not the scatter', async () => {
     const tables = { posts: { ...byId, indexes: [{ columns: ['author', 'id'] }] } };
     const { ms, calls } = await measure({ shards: 8, tables }, latest);

@@ -44,6 +44,8 @@ export interface HandlerAttempt {
 /** A `StoryStep` whose values are printed only if it is shown. */
 export interface TrailStep {
   at: number;
+  /** When a call was made. Its `at` moves on to when it is served. */
+  readonly startedAt: number;
   /** Orders the steps that happen at the same time. */
   order: number;
   /** The requests that it was done for. What happens to a component has none. */
@@ -72,7 +74,7 @@ export interface TrailStep {
   writes?: (() => Access)[];
 }
 
-export type StepDetails = Omit<Partial<TrailStep>, 'at' | 'order' | 'causes'>;
+export type StepDetails = Omit<Partial<TrailStep>, 'at' | 'startedAt' | 'order' | 'causes'>;
 
 let lastOrder = 0;
 
@@ -81,6 +83,7 @@ export function createStep(at: number, causes: readonly Trail[], details: StepDe
   lastOrder += 1;
   return {
     at,
+    startedAt: at,
     order: lastOrder,
     causes,
     relevance: details.relevance ?? relevance.none,

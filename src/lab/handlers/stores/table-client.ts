@@ -243,10 +243,17 @@ class TableClient implements AnyTable {
     const isServed = isOrdered && filters.every((each) => each === range || sought.includes(each.column));
     site.readsAllShards = !isRouted && seeks.size > 1;
     if (site.readsAllShards) site.reasons.add(`reads all ${seeks.size} shards${table.partitioning}`);
-    site.whyScan = isServed
-      ? ''
-      : `, because no key or index of \`${table.name}\` serves ${listOf([...new Set(columns)])}`;
+    site.whyScan = isServed ? '' : explainScan(table, [...new Set(columns)]);
   }
+}
+
+/** Why a query on these columns examines rows that it does not return. */
+function explainScan({ name, definition }: TableShape, columns: readonly string[]): string {
+  const reason = `, because no key or index of \`${name}\` serves ${listOf(columns)}`;
+  const similar = definition.indexes.find((index) => columns.every((each) => index.columns.includes(each)));
+  if (!similar) return reason;
+  const rule = 'a query can use a column of an index only if it gives values for all earlier ones';
+  return `${reason}. An index has the order ${listOf(similar.columns)}, and ${rule}`;
 }
 
 function describeMissing(name: string): string {

@@ -288,3 +288,20 @@ test('a story has the crash of a database', async () => {
   const { text } = await tell(handlers, writes, { parts: { db: { tables } }, faults });
   expect(text).toMatch(/! +db: the primary crashes/);
 });
+
+test('a story has a call that timed out, although its store served it only after the failure', async () => {
+  const handlers: TestHandlers = {
+    write: (_, { objects }) => objects.put('key', 'value').catch(() => undefined),
+    read: (_, { objects }) => objects.get('key'),
+  };
+  const result = await run({
+    parts: { api: { calls: [{ to: 'objects', timeoutMs: 10 }] }, objects: { ms: 100, spread: 0 } },
+    rates: { read: 0, write: 10 },
+    handlers: () => handlers,
+    workload: (world) => ({
+      arrivals: { write: async () => world.fail('stored', 'Missing.', [await world.call('write', {})]) },
+    }),
+  });
+  const text = result.handlers.stories.flatMap(formatStory).join('\n');
+  expect(text).toMatch(/objects\.put\('key', 'value'\) \(timed out waiting for objects\)/);
+});

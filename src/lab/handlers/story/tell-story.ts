@@ -62,7 +62,9 @@ export function tellStory({ journal, injector }: RunState, failure: StoryFailure
   const isKnown = (event: TrailStep): boolean =>
     known.some(({ at, note }) => at === event.at && note === event.note);
   const all = [...new Set([...known, ...events.filter((event) => !isKnown(event))])];
-  const steps = all.filter(({ at }) => at <= until).sort(byTime);
+  // A store can serve a call long after the handler has timed out and carried on.
+  const isInTime = ({ at, startedAt, isFault }: TrailStep): boolean => (isFault ? startedAt : at) <= until;
+  const steps = all.filter(isInTime).sort(byTime);
   const origin =
     failure.origin ??
     steps.findLast(({ at }, index) => at - (steps[index - 1]?.at ?? -Infinity) > longGapMs)?.at ??
@@ -185,7 +187,7 @@ function stepsToShow(trail: Trail, shared: ReadonlySet<string>): TrailStep[] {
   if (hidden === 0 || !last) return [...shown];
   const note = `has taken ${hidden} more ${hidden === 1 ? 'step' : 'steps'}, which are left out`;
   const { at, order, causes, handler } = last;
-  return [...shown, { at, order, causes, handler, note, relevance: relevance.none }];
+  return [...shown, { at, startedAt: at, order, causes, handler, note, relevance: relevance.none }];
 }
 
 /** The crashes and restarts during a story. A planned restart matters only to a handler that answers from its memory. */
