@@ -5,6 +5,7 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, test } from 'vitest';
 import { writeContents, zip } from '../classroom/class-fixture.ts';
 import { loadKata } from '../loaders/katas/katas.ts';
+import { runLockstep } from '../testing/command-line.ts';
 import { follow, guideSteps, linkCommand, type GuideStep } from '../testing/follow-guide.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
 import { newCourse } from './new-course.ts';
@@ -55,6 +56,15 @@ describe.skipIf(process.platform === 'win32')('followed word for word in a new c
     for (const output of printed) expect(output).toMatch(/\n\d+ passed, 0 failed\n$/);
     expect(printed[1]).toContain('`linear` is caught by `doubles the delay on every retry`');
     expect(printed[2]).toMatch(/the samples pass[^]*stays at five seconds/);
+  });
+
+  test('“Figures and widgets” gives a lesson that shows the widget', async () => {
+    const course = await createCourse();
+    await follow(course, await guideSteps('figures-and-widgets.md'));
+    const { code, out, err } = await runLockstep(['build'], { cwd: course });
+    expect(code, out + err).toBe(0);
+    const page = await readFile(join(course, 'dist/lessons/queues/waiting/index.html'), 'utf8');
+    expect(page).toContain('A majority is 3.');
   });
 
   test('“Your first grades” gives a file for Canvas, which adjustments then change', async () => {
