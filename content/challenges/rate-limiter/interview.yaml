@@ -33,13 +33,13 @@ questions:
     answer: I want the limits enforced. The method is your choice.
     why: The algorithm follows from how exact the limits must be, and whether bursts are allowed. Ask about that behaviour.
   wording:
-    ask: What is the wording of the error for a blocked customer?
-    answer: The API team writes the message. You only answer yes or no.
-    why: The wording of a rejection has no effect on how you decide to reject.
+    ask: Which status code and headers does a rejected request get?
+    answer: The API team builds the response. You only answer yes or no.
+    why: The form of a rejection has no effect on how you decide to reject.
   counter-size:
-    ask: How many bits does a counter need?
-    answer: An ordinary integer will do.
-    why: A counter’s key and overhead take more memory than its value, so the answer would hardly move an estimate.
+    ask: How much memory does one counter take?
+    answer: Perhaps 100 bytes, with its key.
+    why: You can estimate that yourself. Even a million such counters fit on one small machine, so memory does not decide this design.
   hashing:
     ask: How are the passwords hashed?
     answer: The login service does that. You never see a password.
@@ -49,11 +49,250 @@ questions:
     answer: Tell me what it is for when you get there.
     why: This is a detail of a remembered solution. The answer cannot tell you whether that solution fits these limits.
   payload:
-    ask: What format do the API’s responses have?
-    answer: JSON, mostly.
-    why: The limiter decides before there is a response, and never reads one.
+    ask: How large is a typical API request?
+    answer: A few kB of JSON. You get only the name of its account.
+    why: The limiter counts requests without reading their bodies, so their size enters none of your estimates.
 
-workingDesigns:
-  correct: all-in-the-database
-  scale: long-timeout
-  survive: logins-fail-open
+whiteboard:
+  correct:
+    ask: Start with logins. A user’s password may be tried 5 times in a window of one hour, which may be fixed or sliding. An attacker sends four guesses at once, again and again, and they are spread over two instances of your service. How do you count the attempts?
+    change: I have drawn a load balancer, a service and a database. For now, API requests are counted in that database too.
+    approaches:
+      fixed-window:
+        say: I keep a row for each user and hour. A check adds one to it without reading it first, and allows the attempt if the database returns a total of at most five.
+        tradeOff: The increment is atomic, so simultaneous guesses get different totals, and a check is one call. But an attacker gets five guesses at 12:59, and five more at 13:00.
+        from: fixed-windows
+        parts: &no-cache
+          cache: null
+          api: { calls: [{ to: db }] }
+          db:
+            cores: 4
+            tables: &counters
+              logins: &logins
+                columns: { user: string, hour: number, attempts: number }
+                partitionKey: [user]
+                sortKey: [hour]
+              requests: &requests
+                columns: { account: string, second: number, count: number }
+                partitionKey: [account]
+                sortKey: [second]
+        handlers:
+          - &with-database { replace: '{ cache }', with: '{ db }' }
+          - &count-in-database
+            replace: &increment 'const count = await cache.increment(`${account}:${second}`, 1, { ttlMs: 2_000 });'
+            with: 'const { count } = await db.requests.increment({ account, second }, { count: 1 }, { ttlMs: 2_000 });'
+          - &no-fallback
+            replace: &fallback return countLocally(account) <= 10;
+            with: throw new Error('The store has failed.');
+      sliding-log:
+        say: I log each allowed attempt as a row that expires after an hour. A serializable transaction counts the user’s rows, and adds one if there are fewer than five.
+        tradeOff: No period of an hour has more than five allowed attempts, wherever it starts. It takes a row for each attempt, and simultaneous guesses conflict and have to run again.
+        from: fixed-windows
+        parts: &log
+          cache: null
+          api: { calls: [{ to: db }] }
+          db:
+            cores: 4
+            tables:
+              attempts: { columns: { user: string, id: string }, partitionKey: [user], sortKey: [id] }
+              requests: *requests
+        handlers:
+          - *with-database
+          - *count-in-database
+          - *no-fallback
+          - replace: &count-login 'const { attempts } = await db.logins.increment({ user, hour }, { attempts: 1 }, { ttlMs: hourMs });'
+            with: ''
+          - replace: &decide return attempts <= 5;
+            with: |-
+              return db.transaction(async (tx) => {
+                if ((await tx.attempts.query({ user })).length >= 5) return false;
+                await tx.attempts.put({ user, id: crypto.randomUUID() }, { ttlMs: hourMs });
+                return true;
+              });
+      count-then-append:
+        say: I count the user’s logged attempts of the last hour with a strongly consistent read. Below five, I append a row under a new ID, so no write overwrites another.
+        tradeOff: No write is lost, but the read locks nothing. Several guesses can all count four rows before any of them appends its own, and all are allowed.
+        fails: bursts
+        rule: login-limit
+        from: fixed-windows
+        parts: *log
+        handlers:
+          - *with-database
+          - *count-in-database
+          - *no-fallback
+          - { replace: *count-login, with: '' }
+          - replace: *decide
+            with: |-
+              if ((await db.attempts.query({ user }, { consistency: 'strong' })).length >= 5) return false;
+              await db.attempts.put({ user, id: crypto.randomUUID() }, { ttlMs: hourMs });
+              return true;
+      write-through-memory:
+        say: An instance loads a user’s count for the hour once, and then counts and decides in memory. It also increments the row atomically, which survives a restart.
+        tradeOff: The row has the right total, but no decision uses it after the first load. Neither instance sees the other’s later attempts, so together they allow more than five.
+        fails: bursts
+        rule: login-limit
+        from: fixed-windows
+        parts: *no-cache
+        handlers:
+          - *with-database
+          - *count-in-database
+          - *no-fallback
+          - { replace: 'export default {', with: 'const tallies = new Map(); export default {' }
+          - replace: *count-login
+            with: |-
+              const key = `${hour}:${user}`;
+              if (!tallies.has(key)) {
+                const row = await db.logins.get({ user, hour });
+                if (!tallies.has(key)) tallies.set(key, row?.attempts ?? 0);
+              }
+              const attempts = tallies.get(key) + 1;
+              tallies.set(key, attempts);
+              await db.logins.increment({ user, hour }, { attempts: 1 }, { ttlMs: hourMs });
+
+  scale:
+    ask: Now the API, where an account may send 10 requests per second, and 20 extra do no harm. Thousands of accounts send 700 per second, and one broken script adds 125. A check has 150 ms. A database read takes 2 ms of CPU, and a write takes 20 ms and locks its row. You have $850 a month, and a database core costs about $60. How do you count these requests?
+    approaches:
+      counter-in-cache:
+        say: I keep a counter for each account and second in a cache, and store it nowhere else. A check increments it, and allows the request if the total is at most ten.
+        tradeOff: A check is one atomic call that takes a fraction of a millisecond, even on the script’s key. An account can get 20 requests around the end of a second, and a lost counter gives it ten more.
+        from: long-timeout
+        handlers: [*no-fallback]
+      token-bucket:
+        say: Each account has a bucket of ten tokens in a cache. A check reads it, refills it for the time that has passed, and takes a token by compare-and-set, retrying after a conflict.
+        tradeOff: A bucket has no boundary at which an account gets twice its limit at once, and a rejection needs no write. But an allowed request takes two calls, and more when checks of one account conflict.
+        from: bucket-and-log
+        parts:
+          breaker: null
+          api: { calls: [{ to: cache }, { to: db }] }
+          db: { tables: { logins: *logins } }
+        handlers:
+          - { replace: .catch(() => takeLocally(key)), with: '' }
+          - replace: return db.transaction(async (tx) => {
+            with: |-
+              const hour = Math.floor(Date.now() / hourMs);
+              const { attempts } = await db.logins.increment({ user, hour }, { attempts: 1 }, { ttlMs: hourMs });
+              return attempts <= 5;
+              db.transaction(async (tx) => {
+      sharded-database:
+        say: I shard the database by account, so the writes spread over its servers. A check first reads the counter, and rejects without a write if it has reached ten.
+        tradeOff: The read makes most rejections cheap, but every allowed request is still a write. At 20 ms each, 700 writes per second need 14 cores, which leaves no money for the service.
+        fails: normal
+        from: fixed-windows
+        parts:
+          cache: null
+          api: { calls: [{ to: db }] }
+          db: { shards: 5, cores: 2, tables: *counters }
+        handlers:
+          - *with-database
+          - *no-fallback
+          - replace: *increment
+            with: |-
+              if ((await db.requests.get({ account, second }))?.count >= 10) return false;
+              const { count } = await db.requests.increment({ account, second }, { count: 1 }, { ttlMs: 2_000 });
+      write-through-cache:
+        say: A check increments a counter for the account and second in a cache, which absorbs the flood. An allowed request is also written through to the database, for durability.
+        tradeOff: The cache rejects the flood, but nearly all other requests are allowed, and each waits for a write. Those writes need 14 cores, which the budget cannot cover, to protect counts that matter for one second.
+        fails: normal
+        from: long-timeout
+        parts: { db: { cores: 8, tables: *counters } }
+        handlers:
+          - { replace: '{ cache }', with: '{ cache, db }' }
+          - *no-fallback
+          - replace: return count <= 10;
+            with: |-
+              if (count > 10) return false;
+              await db.requests.increment({ account, second }, { count: 1 }, { ttlMs: 2_000 });
+              return true;
+
+  survive:
+    ask: The cache stops responding for 3 s, while the script sends 125 requests per second. A check still has 150 ms. An account within its limit must not be rejected, and none may get more than five times its limit. You have two instances, and one of them can die too. What does a check do without the cache?
+    change: In each of these designs, a call to the cache times out after 20 ms, and login attempts are still counted in the database.
+    approaches:
+      local-counters:
+        say: Each instance counts in its own memory, and allows an account ten requests per second. They do not coordinate, so a flood gets more than its limit.
+        tradeOff: The fallback depends on no other machine, and rejects no account that is within its limit. A flood gets its limit once for each instance, so the bound holds for up to five of them.
+        from: fixed-windows
+      divided-fallback:
+        say: Each instance counts in its own memory, and allows an account five requests per second, so the two together still enforce the limit of ten.
+        tradeOff: The load balancer spreads all requests evenly, but not those of each account. An account that sends ten can have six land on one instance, which rejects the sixth.
+        fails: cache-unreachable
+        rule: request-allowed
+        from: fixed-windows
+        handlers:
+          - { replace: *fallback, with: return countLocally(account) <= 5; }
+      database-fallback:
+        say: If the cache times out, the check increments a row for the account and second in the database. The instances still share one count, and I have that store already.
+        tradeOff: The database gets the load that the cache was added to take. The script’s 125 writes per second lock the same row for 20 ms each, so they queue up, however large the database is.
+        fails: cache-unreachable
+        from: fixed-windows
+        parts: { db: { cores: 8, tables: *counters } }
+        handlers:
+          - { replace: '{ cache }', with: '{ cache, db }' }
+          - replace: *fallback
+            with: 'return (await db.requests.increment({ account, second }, { count: 1 }, { ttlMs: 2_000 })).count <= 10;'
+      requests-fail-open:
+        say: I fail open, and allow a request when the cache has not answered. The limiter can then never take the API down, and counting resumes with the first response.
+        tradeOff: Checks stay fast, and no account is wrongly rejected. But nothing limits the script during the outage, so it gets more than twelve times its limit.
+        fails: cache-unreachable
+        rule: request-limit
+
+  every-fault:
+    ask: Back to logins. The write that counts an attempt returns an error, and you cannot tell whether it took effect. The attacker keeps guessing during the fault and after it, and must never get a sixth attempt in the hour. A fault may cost a user a login. What does the check do?
+    approaches:
+      fail-closed:
+        say: The login fails, even if it is the user’s first attempt and has the right password. I leave the row as it is, so the failed check may have used up one of the five.
+        tradeOff: An attempt is allowed only after it has been counted durably, so a fault can take guesses away but never add one. The price is that nobody can log in while the database is down.
+        from: fixed-windows
+      refund-the-attempt:
+        say: I fail closed and reject the login. Since no password was tried, I also subtract one from the row as compensation, and the user keeps their five attempts.
+        tradeOff: The increment may never have taken effect. The compensation then erases an earlier attempt, and the attacker gets a sixth.
+        fails: every-fault
+        rule: login-limit
+        from: fixed-windows
+        handlers:
+          - replace: '{ ttlMs: hourMs });'
+            with: |-
+              { ttlMs: hourMs }).catch(async (error) => {
+                await db.logins.increment({ user, hour }, { attempts: -1 }, { ttlMs: hourMs });
+                throw error;
+              });
+      local-allowance:
+        say: I fall back to memory, as for the API, but more strictly. Each instance allows a user one attempt per hour, which keeps the two instances well below five.
+        tradeOff: The fallback does not know how many attempts the database has counted, and the database may never learn of this one. The attacker gets it on top of the five.
+        fails: every-fault
+        rule: login-limit
+        from: fixed-windows
+        handlers:
+          - { replace: 'export default {', with: 'const used = new Set(); export default {' }
+          - replace: '{ ttlMs: hourMs });'
+            with: |-
+              { ttlMs: hourMs }).catch(() => {
+                const isFirst = !used.has(`${hour}:${user}`);
+                used.add(`${hour}:${user}`);
+                return { attempts: isFirst ? 1 : Infinity };
+              });
+      count-it-later:
+        say: I read the row from the primary. If it is below five, I put the increment on a durable queue, to be applied a second later, and allow the attempt. Otherwise I reject it.
+        tradeOff: The increment is not lost, but other checks cannot see it while it waits. With four attempts in the row, this guess is allowed as the fifth, and so is the next one.
+        fails: every-fault
+        rule: login-limit
+        from: fixed-windows
+        parts:
+          api: { calls: [{ to: cache, timeoutMs: 20 }, { to: db }, { to: queue }] }
+          queue: { calls: [{ to: db }] }
+        handlers:
+          - { replace: '{ db }', with: '{ db, queue }' }
+          - replace: '{ ttlMs: hourMs });'
+            with: |-
+              { ttlMs: hourMs }).catch(async () => {
+                const row = await db.logins.get({ user, hour }, { consistency: 'strong' });
+                const total = (row?.attempts ?? 0) + 1;
+                if (total <= 5) await queue.publish({ user, hour }, { delayMs: 1_000 });
+                return { attempts: total };
+              });
+          - replace: '} satisfies Handlers;'
+            with: |-
+              async queue(keys, { db }) {
+                for (const key of keys) await db.logins.increment(key, { attempts: 1 }, { ttlMs: hourMs });
+              },
+              } satisfies Handlers;
