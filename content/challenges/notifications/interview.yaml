@@ -33,27 +33,170 @@ questions:
     answer: Better at what?
     why: You cannot compare brokers until you know what must be delivered, and how soon. The comparison is then yours to make.
   conversion:
-    ask: What share of the offers lead to a purchase?
+    ask: What share of the notifications do customers open?
     answer: Marketing would know. A few per cent, perhaps.
-    why: Purchases go to other services. Yours does the same work for an offer that is ignored.
+    why: A tap on a notification goes to other services. Yours does the same work for an offer that is ignored.
   lock-screen:
-    ask: What happens if a text is too long for the lock screen?
-    answer: The phone shortens it.
-    why: The phone lays out the notification after your service has finished with it.
+    ask: Do we have to render templates, or translate the texts?
+    answer: No, the caller gives you the finished text.
+    why: Rendering would be one more step before sending. It would not change what waits, or what can be lost or repeated.
   code-length:
-    ask: How long is a login code?
-    answer: A few digits. The caller gives you the finished text.
-    why: The strength of a code is the login service’s concern. A few bytes more or less change nothing here.
+    ask: How are the login codes generated and verified?
+    answer: The login service does both. You only deliver them.
+    why: The strength of a code is the login service’s concern. What matters here is how soon it must arrive.
   workers:
     ask: How many workers send the notifications?
     answer: As many as your design needs.
     why: You can calculate that from the rate and the duration of a call. Ask for those instead.
   sound:
-    ask: Does a notification make a sound when the phone is muted?
-    answer: That depends on the phone’s settings.
-    why: The operating system decides that, and you send the same request either way.
+    ask: How are the customers split between iOS and Android?
+    answer: About evenly. The provider reaches both.
+    why: You make the same call for either kind of phone, so no estimate uses the split.
 
-workingDesigns:
-  correct: one-queue
-  scale: few-retries
-  survive: provider-remembers
+whiteboard:
+  correct:
+    ask: Callers repeat their requests, sometimes at the same moment. A request has a user, a text and a key that the caller chooses. All recipients of a campaign have the same key, and two campaigns can have the same text. The provider ignores a call whose idempotency key it has seen in the last 24 hours, for any user. How do you show each notification once?
+    change: I have drawn a service that puts each request on a queue. Several workers check the opt-outs, call the provider, and record the status in a database.
+    approaches:
+      user-and-key:
+        say: I let repeats through the queue, so a worker sends each of them. It joins the user’s ID and the caller’s key, and gives the provider that as the idempotency key.
+        tradeOff: The provider sees all the calls, so it catches a repeat even when two workers send at once. But each repeat costs a call, and the protection ends after 24 hours.
+        from: provider-remembers
+        parts: &one-queue
+          api: { calls: [{ to: db }, { to: queue }] }
+          queue-2: null
+        handlers:
+          - &same-queue
+            replace: "notification.topic === 'login' ? context.queue : context.queue2"
+            with: context.queue
+          - &no-bulk-workers { replace: 'queue2: work,', with: '' }
+      callers-key:
+        say: I pass the caller’s key to the provider unchanged, as the idempotency key. It is the same in a repeat, so deduplication works from end to end.
+        tradeOff: The caller’s key is unique only for one user. The first user with that key gets the notification, and the provider drops those of all the others as repeats.
+        fails: quiet-day
+        rule: delivered
+        from: provider-remembers
+        parts: *one-queue
+        handlers:
+          - *same-queue
+          - *no-bulk-workers
+          - { replace: '`${user}:${key}`', with: key }
+      content-hash:
+        say: I hash the user’s ID and the text, and give the provider that as the idempotency key. That catches a repeat without relying on the caller to choose keys well.
+        tradeOff: Equal content does not make a request a repeat. A user’s second notification with the same text has the same hash, so the provider drops it.
+        fails: quiet-day
+        rule: delivered
+        from: provider-remembers
+        parts: *one-queue
+        handlers:
+          - *same-queue
+          - *no-bulk-workers
+          - { replace: '`${user}:${key}`', with: 'String(hashString(`${user}:${text}`))' }
+      check-then-send:
+        say: I deduplicate on my side instead. A worker reads the status for the user and key from the primary, sends if there is none, and records it once the provider answers.
+        tradeOff: The status is missing for as long as the first call to the provider lasts. A second worker that takes the repeat in that time finds nothing, and the user sees the notification twice.
+        fails: quiet-day
+        rule: sent-once
+        from: two-queues
+        parts: *one-queue
+        handlers:
+          - *same-queue
+          - *no-bulk-workers
+          - { replace: ', idempotencyKey: `${user}:${key}`', with: '' }
+
+  scale:
+    ask: A campaign adds 500 offers within 2 s, and each must reach the provider within 10 s. Meanwhile, 15 login codes arrive per second, and each has 1 s. A call to the provider takes 50 ms, and it rejects calls above 100 per second. Users who opt out while their offer waits must not get it. How do you send all this?
+    change: In each of these designs, a notification is skipped if it already has a recorded status, which saves calls to the provider.
+    approaches:
+      two-queues:
+        say: Codes and marketing get separate queues. A few marketing workers each check the opt-outs and send one offer at a time, and I let the backlog build up.
+        tradeOff: Four marketing workers make about 70 calls per second, which leaves 30 for the codes. That limit depends on the provider’s latency, and the campaign is slow even when no codes arrive.
+      codes-from-the-service:
+        say: I keep one queue, and drain it a few messages at a time, checking the opt-outs. The service also sends each code itself, so its message is just a backup.
+        tradeOff: Codes bypass the backlog without workers of their own, and four calls at a time leave part of the quota free. But the caller waits for the provider, and a code whose first attempt fails waits behind the campaign.
+      one-queue:
+        say: I keep one queue, and add workers until they use the whole quota, so the backlog clears as fast as it can. Each checks the opt-outs before it sends.
+        tradeOff: Even at the full quota, 500 offers take 5 s to send. A code that arrives behind them waits for seconds, and more workers cannot raise the quota.
+        fails: normal
+        rule: urgent
+        from: two-queues
+        parts:
+          api: { calls: [{ to: db }, { to: queue }] }
+          queue: { workers: 6 }
+          queue-2: null
+        handlers: [*same-queue, *no-bulk-workers]
+      consent-on-arrival:
+        say: The service checks the opt-outs, then puts codes and marketing on separate queues. A few marketing workers send one offer at a time, leaving quota for the codes.
+        tradeOff: The codes stay fast, but the consent is as old as the backlog. An offer waits for several seconds, and is sent although its user has opted out meanwhile.
+        fails: normal
+        rule: consent
+
+  survive:
+    ask: The provider fails every call for 3 s, and users opt out while their offers wait. At other times, a worker crashes just before or just after it sends. Each notification must be shown once within 10 s, but not more than 1 s after an opt-out. How do you retry?
+    change: In each of these designs, the provider gets the same idempotency key in every attempt, and the queue redelivers the message of a worker that has crashed.
+    approaches:
+      retry-from-the-queue:
+        say: A worker checks the opt-outs, sends, and records the status. If any step fails, the queue delivers the message again for up to 20 attempts with growing delays.
+        tradeOff: Each attempt reads the consent again, and the idempotency key makes a second call harmless. But a waiting notification exists only in its queue, and is lost if an outage outlasts the attempts.
+        from: two-queues
+      retry-without-consent:
+        say: A worker checks the opt-outs, and then calls the provider every 100 ms until it succeeds, which outlasts any outage. It records the status last.
+        tradeOff: The retries repeat the call, but not the check before it. An offer that a worker holds through the outage is sent seconds after its user has opted out.
+        fails: provider-outage
+        rule: consent
+      few-retries:
+        say: A failed message goes back on the queue, and every attempt checks the opt-outs again. I back off exponentially from 100 ms, and stop after five attempts.
+        tradeOff: The four delays add up to 1.5 s, and the outage lasts twice as long. A notification that arrives early in the outage uses up its attempts, and is never sent.
+        fails: provider-outage
+        rule: delivered
+        parts: { queue-2: { tries: 5 } }
+      claim-then-send:
+        say: A worker checks the opt-outs, claims the notification with a unique insert, and sends. If the call fails, it deletes the claim, and the queue retries up to 20 times.
+        tradeOff: A worker that crashes between the claim and the call cannot delete its claim. The next worker takes the redelivered message for a duplicate, and the notification is never sent.
+        fails: crashes
+        rule: delivered
+        from: two-queues
+        handlers:
+          - replace: 'await provider.send({ user, key, text, idempotencyKey: `${user}:${key}` });'
+            with: |-
+              if (!(await db.outcomes.insert({ user, key, status: 'claimed' }))) return;
+              try {
+                await provider.send({ user, key, text, idempotencyKey: `${user}:${key}` });
+              } catch (error) {
+                await db.outcomes.delete({ user, key });
+                throw error;
+              }
+          - { replace: if (!outcome) return, with: "if (!outcome || outcome.status === 'claimed') return" }
+
+  every-fault:
+    ask: A caller replays its old requests a year after they were sent. Any one of your calls can fail at that moment, as at any other, including a read. No user may see a notification twice or miss one, and its status must stay right. What do you store, and how do you use it?
+    change: The provider still forgets an idempotency key after 24 hours.
+    approaches:
+      row-per-outcome:
+        say: After sending, a worker writes a permanent row. It looks for that row before it sends, and if the lookup fails, even a login code waits for a retry.
+        tradeOff: The row catches a late repeat, and the idempotency key covers the time before the row is written. The table grows for ever, and nothing is sent while the database is down.
+        from: two-queues
+      outbox-and-relay:
+        say: The service inserts a permanent row for each notification, so a repeat is ignored. A relay passes due rows to the queues, where workers lease and send them.
+        tradeOff: A repeat stops at the primary key, and a waiting notification is a row that can be retried without limit. It takes four database writes instead of one, and the relay adds up to half a second to each code.
+      lookup-fails-open:
+        say: A worker looks for a permanent row, sends, and writes the row. If the lookup fails, it sends with the same idempotency key, so the database cannot delay a code.
+        tradeOff: A failed lookup does not mean that there is no row. After a year, the provider has forgotten the idempotency key, so it shows the notification again.
+        fails: every-fault
+        rule: sent-once
+        from: two-queues
+        handlers:
+          - replace: |-
+              await db.outcomes.get({ user, key });
+                if (outcome) return;
+            with: |-
+              await db.outcomes.get({ user, key }).catch(() => undefined);
+                if (outcome) return;
+      expiring-rows:
+        say: A worker skips a notification that has a row, and retries if the lookup fails. It writes the row after sending, with a TTL of 90 days to keep the table bounded.
+        tradeOff: The row outlasts every retry of the queue, but not the caller’s replay. After a year, neither you nor the provider remembers the notification, so its status is wrong and it is shown again.
+        fails: every-fault
+        rule: status
+        from: two-queues
+        handlers:
+          - { replace: "status: 'sent' });", with: "status: 'sent' }, { ttlMs: 90 * 86_400_000 });" }
