@@ -37,23 +37,244 @@ questions:
     answer: If your design has such a threshold, you set it.
     why: This asks for a constant from a remembered solution. Ask how followers are distributed, and derive it.
   relative-time:
-    ask: How precise is the “5 minutes ago” beside a post?
-    answer: The app rounds it.
+    ask: Which time zone do we use for the time of a post?
+    answer: The app shows it in the reader’s own.
     why: The label is computed on the phone. It says nothing about how fresh or well ordered the timeline must be.
   topics:
-    ask: What do people mostly post about?
-    answer: Football, politics and lunch.
-    why: A post costs the same to store and deliver, whatever its subject.
+    ask: Which languages do posts have to support?
+    answer: All of them. A post is Unicode text.
+    why: A short text costs about the same to store and deliver, whatever its language.
   graphql:
     ask: Should the API use GraphQL?
     answer: If you like.
     why: The same posts have to be found, whichever syntax the request has.
   loading:
-    ask: What does a user see while the timeline is still loading?
-    answer: A placeholder.
-    why: This describes the app. Asking how long the user may wait would have given you a target.
+    ask: Does the app render the timeline, or does the server?
+    answer: The app does. You return the posts.
+    why: Rendering comes after the hard part, which is finding ten posts among hundreds of authors.
 
-workingDesigns:
-  correct: fan-out-on-read
-  scale: push-for-everyone
-  survive: return-in-batch
+whiteboard:
+  correct:
+    ask: You launch with 40 users, who follow 6 accounts each. A timeline has the ten newest posts by its user and those accounts. Followers must see a post within 2 s, and its author at once. Several posts can arrive at the same moment. How do you build a timeline?
+    change: I have drawn a load balancer, two instances of a service, and a database with the posts and the follows.
+    approaches:
+      query-on-read:
+        say: I store each post once, since there are few users. A timeline looks up whom the user follows, and queries for the ten newest posts by them or the user.
+        tradeOff: There is no copy that could be stale, and a post is a single write. But each read looks up every account that the user follows, which is cheap only while there are few.
+        from: fan-out-on-read
+        parts:
+          db: &small
+            shards: 1
+            cores: 2
+            tables: &plain
+              posts:
+                &posts {
+                  columns: { author: string, id: number, text: string },
+                  partitionKey: [author],
+                  sortKey: [id],
+                }
+              following:
+                &following {
+                  columns: { user: string, author: string },
+                  partitionKey: [user],
+                  sortKey: [author],
+                }
+      cached-page:
+        say: I query the posts of the user and the accounts that they follow, and cache the page for 1.5 s. That is within the limit, so nothing invalidates it.
+        tradeOff: The TTL is short enough for followers, but not for the author. An author who has just read their timeline and then posts gets the cached page, without the post.
+        fails: launch
+        rule: own-posts
+        from: fan-out-on-read
+        parts: { api: { calls: [{ to: db }, { to: cache }] }, cache: {}, db: *small }
+        handlers:
+          - replace: timeline({ user }, { db }) {
+            with: |-
+              timeline({ user }, { db, cache }) {
+                const cached = await cache.get(user);
+                if (cached) return cached;
+          - { replace: return db.posts.query, with: const page = await db.posts.query }
+          - replace: 'limit: 10 });'
+            with: 'limit: 10 }); await cache.set(user, page, { ttlMs: 1_500 }); return page;'
+      timeline-row:
+        say: Each user’s ten posts are in one row. Before I acknowledge a post, I read the rows of its author and of all the followers, add the new post, and write them back.
+        tradeOff: Two posts that arrive together read the same row, and each writes it back without the other. The later write wins, and one post is missing from that timeline.
+        fails: launch
+        rule: own-posts
+        from: fan-out-on-read
+        parts:
+          db:
+            shards: 1
+            cores: 2
+            tables:
+              posts: *posts
+              followers:
+                &followers {
+                  columns: { author: string, user: string },
+                  partitionKey: [author],
+                  sortKey: [user],
+                }
+              timelines: { columns: { user: string, page: json }, partitionKey: [user] }
+        handlers:
+          - { replace: db.following.put, with: db.followers.put }
+          - replace: await db.posts.put(post);
+            with: |-
+              await db.posts.put(post);
+              const followers = await db.followers.query({ author: post.author });
+              const users = new Set([post.author, ...followers.map(({ user }) => user)]);
+              await Promise.all([...users].map(async (user) => {
+                const others = ((await db.timelines.get({ user }))?.page ?? []).filter(({ id }) => id !== post.id);
+                await db.timelines.put({ user, page: [post, ...others].sort((a, b) => b.id - a.id).slice(0, 10) });
+              }));
+          - replace: |-
+              const following = await db.following.query({ user });
+                  const authors = [user, ...following.map(({ author }) => author)];
+                  return db.posts.query({ author: { in: authors } }, { orderBy: 'id', descending: true, limit: 10 });
+            with: return (await db.timelines.get({ user }))?.page ?? [];
+      two-server-memory:
+        say: The data is small, and I serve it from a write-through cache in the service’s memory. It loads an author’s posts when they are first needed.
+        tradeOff: Each instance has its own memory, and sees only the writes that pass through it. An author whose next request reaches the other instance does not find their post.
+        fails: launch
+        rule: own-posts
+        parts: { db: *small }
+
+  scale:
+    ask: Users now follow 200 accounts each, and a typical author has 50 followers. There are 115 timeline reads and 8 posts per second, and most posts are by accounts that a given reader does not follow. A query takes 12 ms of CPU on each shard that it reaches, plus 1.2 ms per further key and 0.3 ms per row examined. You have $2,600 a month. How do you serve timelines?
+    approaches:
+      push-ids:
+        say: Workers add each post’s ID to a cached list for each follower, and the request adds it to the author’s. A reader fetches the posts by ID, and rebuilds a lost list.
+        tradeOff: The work moves from 115 reads to 8 posts per second, and the database stores each post once. A read needs a second lookup for the texts, and a lost list costs a query of 200 authors.
+        from: cached-ids
+        parts:
+          db: &no-celebrities
+            tables:
+              posts: { columns: { id: number, author: string, text: string }, partitionKey: [id] }
+              authorPosts: { columns: { author: string, id: number }, partitionKey: [author], sortKey: [id] }
+              following: *following
+              followers: *followers
+        handlers: &push-every-id
+          - &no-threshold { replace: maxFanOut = 500, with: maxFanOut = 5_000 }
+          - &no-lookup {
+              replace: "if (await db.celebrities.get({ list: 'all', author })) continue;",
+              with: '',
+            }
+          - { replace: ', pulledIds(user, context)]', with: ']' }
+      push-copies:
+        say: Workers copy each post, with its text, into a database row for each follower. A reader merges their ten newest rows with their own posts.
+        tradeOff: A read is two short queries, and there is no cache to rebuild. But each post is stored about 50 times, and an edit would have to change every copy.
+        from: timeline-table
+        parts:
+          db:
+            tables:
+              posts: *posts
+              following: *following
+              followers: *followers
+              timelines:
+                columns: { user: string, id: number, author: string, text: string }
+                partitionKey: [user]
+                sortKey: [id]
+        handlers:
+          - *no-threshold
+          - *no-lookup
+          - { replace: ', ...(await celebritiesFollowedBy(user, db))]', with: ']' }
+      fan-out-on-read:
+        say: I shard the posts by author, and a reader asks the shards in parallel, with one batched query to each. A post stays a single write, so nothing can go stale.
+        tradeOff: Parallel queries shorten the wait, but not the work. Each timeline looks up 200 keys across all the shards, and the budget does not buy enough cores for that.
+        fails: normal
+        parts: { db: { tables: *plain } }
+      global-partition:
+        say: I keep the posts in one partition, sorted by time, with two synchronous replicas. A reader scans from the newest, and stops when ten are by accounts that they follow.
+        tradeOff: A query can examine about 1,000 posts by strangers before it has ten for its reader. That overloads the partition’s three servers, and further shards get none of these queries.
+        fails: normal
+        parts: { db: { replication: sync } }
+
+  survive:
+    ask: Six accounts that were ordinary yesterday now have 1,500 followers each. During a final, they send 30 posts per second between them, while readers open about 50 timelines per second. Adding an ID to one list takes 0.3 ms of a cache node, which costs $160 a month. Followers must still see each post within 2 s, and only once. What do you change?
+    approaches:
+      hybrid:
+        say: A worker that finds over 500 followers lists the author as famous for good, and skips the push. Each read also queries the famous accounts that its user follows, and merges by ID.
+        tradeOff: A celebrity’s post needs no copies, and the merge removes a post that was both pushed and pulled. In return, reads query the database again, and an account cannot simply leave the list.
+        from: cached-ids
+      push-for-everyone:
+        say: I keep a single path for all authors, which keeps reads cheap. I add cache nodes and workers, and each post goes out as one batched call to each node instead of 1,500 separate calls.
+        tradeOff: Batches save calls, but 45,000 lists still change per second, which takes 14 cache nodes. With the database and the workers, that exceeds the budget. With fewer, the posts arrive late.
+        fails: celebrities
+        rule: complete
+        from: cached-ids
+        parts: { cache: { nodes: 8 }, db: *no-celebrities }
+        handlers: *push-every-id
+      marked-follows:
+        say: Workers list authors with over 500 followers as famous, and skip their pushes. A follow is marked if its author is on the list when it is made, and reads pull the marked accounts.
+        tradeOff: The mark records what was true at the time of the follow. Those who followed an account before it was listed now get its posts neither by push nor by pull.
+        fails: celebrities
+        rule: complete
+        from: cached-ids
+        parts:
+          db:
+            tables:
+              posts: { columns: { id: number, author: string, text: string }, partitionKey: [id] }
+              authorPosts: { columns: { author: string, id: number }, partitionKey: [author], sortKey: [id] }
+              following:
+                columns: { user: string, author: string, isPulled: boolean }
+                partitionKey: [user]
+                sortKey: [author]
+              followers: *followers
+              celebrities:
+                { columns: { list: string, author: string }, partitionKey: [list], sortKey: [author] }
+        handlers:
+          - replace: await Promise.all([db.following.put(rows),
+            with: |-
+              const famous = await db.celebrities.query({ list: 'all' });
+              const marked = rows.map((row) => ({ ...row, isPulled: famous.some(({ author }) => author === row.author) }));
+              await Promise.all([db.following.put(marked),
+          - { replace: '{ in: celebrities.names } }', with: '{ in: celebrities.names }, isPulled: true }' }
+      disjoint-sources:
+        say: Above 500 followers, workers stop pushing an author’s posts, and readers query for that author’s newest. A post takes one path or the other, so I concatenate the two and sort.
+        tradeOff: The posts from before an account became famous were pushed, and the query now finds them too. Its early followers see those posts twice.
+        fails: celebrities
+        rule: in-order
+        from: cached-ids
+        handlers:
+          - { replace: '[...new Set(lists.flat())]', with: 'lists.flatMap((list) => [...new Set(list)])' }
+
+  every-fault:
+    ask: Ada’s list is not in the cache, so her read rebuilds it from the database. At the same moment, two new posts are stored and then pushed to that list, one by Ben and one by Ada herself. Any call can be delayed. How do the pushes and the rebuild write her list?
+    change: In each of these designs, a rebuild marks the list as complete, and a read that finds no such mark starts a rebuild.
+    approaches:
+      merge-into-list:
+        say: A push adds its ID, and creates the list if it has to. The rebuild queries and adds its IDs to whatever is there by then, so readers have to drop duplicates.
+        tradeOff: Both sides only add, so their order does not matter. But pushes also create lists for users who never come back, and those take up memory.
+        from: cached-ids
+      empty-list-first:
+        say: A push skips a list that is missing. The rebuild creates an empty list unless one exists, then queries, and adds its IDs to that list.
+        tradeOff: A post that was skipped is stored before the query starts, and a later one finds the list. Users who never read take up no memory, but a rebuild needs one more call.
+        from: cached-ids
+        handlers:
+          - &own-if-present
+            replace: '{author}`, id, listLength);'
+            with: '{author}`, id, { ...listLength, ifPresent: true });'
+          - &push-if-present
+            replace: prepend(keys, id, listLength);
+            with: 'prepend(keys, id, { ...listLength, ifPresent: true });'
+          - replace: const following = await
+            with: |-
+              await cache.set(`timeline:${user}`, [], { ifAbsent: true });
+              const following = await
+      skip-missing-lists:
+        say: A push skips a missing list, since the post is in the database already. The rebuild queries, and stores its list only if there is still none.
+        tradeOff: A post can arrive after the query and before the list is stored. The query missed it and the push skipped it, yet the list is marked as complete.
+        fails: every-fault
+        rule: own-posts
+        from: cached-ids
+        handlers:
+          - *own-if-present
+          - *push-if-present
+          - replace: &rebuild await cache.prepend(`timeline:${user}`, ids, listLength);
+            with: 'await cache.set(`timeline:${user}`, [ids], { ifAbsent: true });'
+      replace-the-list:
+        say: A push adds its ID, and creates the list if it has to. The rebuild queries the primary, which has the latest posts, and then atomically replaces that partial list.
+        tradeOff: The query is current only at the moment when it runs. If a post is stored and pushed just afterwards, the rebuild overwrites its ID with a list that is marked as complete.
+        fails: every-fault
+        rule: own-posts
+        from: cached-ids
+        handlers:
+          - { replace: *rebuild, with: 'await cache.set(`timeline:${user}`, [ids]);' }
