@@ -33,9 +33,9 @@ questions:
     answer: If you can tell me why it suits our messages.
     why: Another company’s choice followed from its own requirements. Ask about this system’s.
   emoji:
-    ask: How many of the messages contain emoji?
-    answer: Plenty. They are text like any other.
-    why: An emoji is a few bytes of Unicode, so the share changes neither the schema nor the storage estimate.
+    ask: Which character encodings must we support?
+    answer: UTF-8 is enough, for every language and for emoji.
+    why: You could have assumed this. The service stores a text without interpreting it.
   time-zones:
     ask: What time does a message show when the members are in different time zones?
     answer: The phone takes care of how times are shown.
@@ -45,15 +45,280 @@ questions:
     answer: There are no tables yet. You will design them.
     why: The partition key is one of the decisions that you are assessed on. It follows from how messages are read and written.
   drafts:
-    ask: What happens to a half-typed message when the app is closed?
-    answer: The app keeps it on the phone.
+    ask: Do we have to save drafts that a user has not sent yet?
+    answer: No, the app keeps them on the phone.
     why: Your service first hears of a message when it is sent. The hard cases begin after that.
   shards:
     ask: How many shards are there, and how large is each?
     answer: Work it out when you know the load.
     why: This asks for the result of an estimate. The interviewer supplies only its inputs, such as the rate of messages.
 
-workingDesigns:
-  correct: one-primary
-  scale: asynchronous-replica
-  survive: first-receipt-wins
+whiteboard:
+  correct:
+    ask: A chat’s last message is number 41. Ann and Ben send at the same moment, and Ben’s phone repeats its request while the first is still running. Their messages must become 42 and 43, in either order, and the next one 44. How do you assign the numbers?
+    change: I supply two instances of a service, which pushes each stored message through the gateway. A phone gives each message an ID, which a unique index keeps from being stored twice.
+    approaches:
+      counter-row:
+        say: Each chat has a counter row. A serializable transaction looks for the message’s ID and, if it is new, advances the counter and stores the message.
+        tradeOff: A number is taken only together with its message, and other rows can commit with them. You need a database with transactions, and each chat accepts one message at a time.
+        parts: &small
+          queue: null
+          api: &direct { calls: [{ to: db }, { to: gateway }] }
+          db:
+            shards: 1
+            cores: 2
+            replicas: null
+            replication: null
+            tables: &no-outbox
+              chats: &chats { columns: { chat: number, lastSeq: number }, partitionKey: [chat] }
+              messages:
+                columns:
+                  &message { chat: number, seq: number, sender: number, clientId: string, text: string }
+                partitionKey: [chat]
+                sortKey: [seq]
+                indexes: [&by-client-id { columns: [chat, sender, clientId], unique: true }]
+              members: &members
+                columns: { chat: number, user: number, readSeq: number }
+                partitionKey: [chat]
+                sortKey: [user]
+        handlers: &push-at-once
+          - &with-gateway { replace: 'text }, { db })', with: 'text }, { db, gateway })' }
+          - &keep-number { replace: return db.transaction(, with: const stored = await db.transaction( }
+          - &then-push
+            replace: |-
+              await tx.outbox.put({ chat, seq, dueAt: Date.now() });
+                    return seq;
+                  });
+            with: |-
+              return seq;
+              });
+              await gateway.push({ chat, message: { seq: stored, sender, clientId, text } });
+              return stored;
+      append-to-log:
+        say: I read the chat’s highest number, without a lock, and insert the message under the next. If that is rejected, I look for its ID, and otherwise try again.
+        tradeOff: The primary key decides who gets each number, so you need neither a counter nor a transaction. But no other row commits with the message, and senders in a busy chat need several attempts.
+        parts:
+          queue: null
+          db:
+            shards: 1
+            cores: 2
+            replicas: null
+            replication: null
+            tables:
+              messages:
+                columns: *message
+                partitionKey: [chat]
+                sortKey: [seq]
+                indexes: [*by-client-id, { columns: [chat, sender, seq] }]
+              receipts:
+                {
+                  columns: { chat: number, user: number, upTo: number },
+                  partitionKey: [chat],
+                  sortKey: [user],
+                }
+        handlers:
+          - { replace: '...message, isPushed: false', with: ...message }
+          - { replace: 'await db.messages.update({ chat, seq: message.seq }, { isPushed: true });', with: '' }
+      number-first:
+        say: If the message’s ID is new, I take a number with an atomic increment of the chat’s counter, so no two senders share one. Then a transaction stores it.
+        tradeOff: The numbers are unique, but a number can go unused. Both copies of Ben’s request take one, only one copy is stored, and the chat has a gap.
+        fails: first-users
+        rule: no-gaps
+        from: counter-row
+        parts: *small
+        handlers:
+          - *with-gateway
+          - replace: return db.transaction(
+            with: |-
+              const [known] = await db.messages.query({ chat, sender, clientId }, { limit: 1 });
+              if (known) return known.seq;
+              const { lastSeq: seq } = await db.chats.increment({ chat }, { lastSeq: 1 });
+              const stored = await db.transaction(
+          - { replace: 'const counter = await tx.chats.get({ chat });', with: '' }
+          - { replace: 'const seq = (counter?.lastSeq ?? 0) + 1;', with: '' }
+          - { replace: 'await tx.chats.put({ chat, lastSeq: seq });', with: '' }
+          - *then-push
+      read-then-write:
+        say: If the message’s ID is new, I read the chat’s counter from the primary, which is never stale. I write it back plus one, and upsert the message there.
+        tradeOff: A read from the primary is current, but it locks nothing. Ann and Ben both read 41 and both get 42, and one message overwrites the other.
+        fails: first-users
+        rule: one-number
+        from: counter-row
+        parts: *small
+        handlers:
+          - *with-gateway
+          - { replace: return db.transaction(, with: const stored = await Promise.resolve(db).then( }
+          - *then-push
+
+  scale:
+    ask: There are now 200 chats, with 100 new messages and 360 other requests per second in all. The busiest chat gets six messages per second. A database server has at most 4 cores. A read takes 4 ms of CPU, and a commit at least 8 ms, or twice that on each shard if it spans several. How do you divide the data among servers?
+    approaches:
+      by-chat:
+        say: I partition all the tables by chat. A busy chat stays on one shard with its whole history, so its senders have to take turns at its counter row.
+        tradeOff: A message commits on one shard, and a page of history is one range query. More shards do not help a single chat, but six messages per second are far below its limit.
+        from: counter-row
+        parts:
+          queue: null
+          api: *direct
+          db: { replicas: null, replication: null, tables: *no-outbox }
+        handlers: *push-at-once
+      by-day:
+        say: I partition counters by chat, and messages by the day on which they are sent, so no partition grows for ever. A query for a chat asks each shard’s index.
+        tradeOff: All of today’s messages go to one shard, and most commits also involve the shard of a counter. Today’s shard is overloaded, however many others you add.
+        fails: normal
+        from: counter-row
+        parts:
+          queue: null
+          api: *direct
+          db:
+            replicas: null
+            replication: null
+            tables:
+              chats: *chats
+              messages:
+                columns:
+                  { day: number, chat: number, seq: number, sender: number, clientId: string, text: string }
+                partitionKey: [day]
+                sortKey: [chat, seq]
+                indexes:
+                  - { columns: [chat, seq] }
+                  - { columns: [chat, sender, clientId] }
+                  - { columns: [day, chat, sender, clientId], unique: true }
+              members: *members
+        handlers:
+          - *with-gateway
+          - *keep-number
+          - *then-push
+          - {
+              replace: 'tx.messages.put({ chat,',
+              with: 'tx.messages.put({ day: Math.floor(Date.now() / 86_400_000), chat,',
+            }
+      total-order:
+        say: I partition by chat. A send holds one lock that the instances share, which puts the commits of different shards in order and prevents conflicts.
+        tradeOff: Only the messages of one chat need an order, but this lock makes all chats take turns. Each send holds it for over 20 ms, so fewer than 50 get through per second, on any number of shards.
+        fails: normal
+        from: counter-row
+        parts:
+          queue: null
+          cache: {}
+          api: { calls: [{ to: db }, { to: cache }, { to: gateway }] }
+          db: { replicas: null, replication: null, tables: *no-outbox }
+        handlers:
+          - { replace: 'text }, { db })', with: 'text }, { db, cache, gateway })' }
+          - replace: return db.transaction(
+            with: |-
+              const owner = crypto.randomUUID();
+              for (let ms = 5; !(await cache.set('lock', owner, { ifAbsent: true, ttlMs: 1_000 })); ms += 5)
+                await new Promise((resolve) => setTimeout(resolve, ms));
+              const stored = await db.transaction(
+          - *then-push
+          - replace: 'await gateway.push({ chat, message: {'
+            with: "await cache.delete('lock', { ifEquals: owner }); await gateway.push({ chat, message: {"
+
+  survive:
+    ask: The gateway goes down for 2 s, and sending must still work. Your servers can also crash at any step, and not every phone tries again. Within 10 s, the members need a push of each stored message or of a later one, because a phone fills gaps from the history. How do you push?
+    change: I have given each shard a synchronous replica, which takes over if its primary dies.
+    approaches:
+      outbox:
+        say: Each message commits with a row that says that its push is due. A job polls those rows once a second, and deletes each after the gateway has accepted it.
+        tradeOff: With this transactional outbox, no message exists without the record that it needs a push. It costs three more writes per message, and a push waits for the next run of the job.
+        from: counter-row
+      latest-push:
+        say: Each send’s transaction overwrites its chat’s one pending push, even if that has not gone out. A job pushes it, and deletes it unless it has changed.
+        tradeOff: A push of the latest message reveals the earlier ones, so the backlog is at most one row per chat. In return, phones fetch the skipped messages from the history.
+        parts:
+          phones: { calls: [{ to: balancer }] }
+          balancer: { calls: [{ to: api }] }
+          api: { instances: 2 }
+          db: { shards: 4 }
+      best-effort-push:
+        say: I push after the commit, and acknowledge even if the push fails. The numbers have no gaps, so a phone that misses one notices and fetches it from the history.
+        tradeOff: A phone notices a gap only when a later message arrives. If the lost push was the last of its chat, nothing tells the members that a message is waiting.
+        fails: gateway-outage
+        rule: pushed
+        from: counter-row
+        parts:
+          queue: null
+          api: *direct
+          db: { tables: *no-outbox }
+        handlers:
+          - *with-gateway
+          - *keep-number
+          - *then-push
+          - { replace: 'clientId, text } });', with: 'clientId, text } }).catch(() => undefined);' }
+      queue-after-commit:
+        say: The request that commits a new message then publishes it to a durable queue. Workers retry with backoff, which gives at-least-once delivery.
+        tradeOff: The queue outlasts the outage, but the commit and the publication are two writes. If the server crashes between them, the message is stored and never pushed. The phone’s retry finds it stored, and publishes nothing.
+        fails: crashes
+        rule: pushed
+        from: counter-row
+        parts:
+          api: { calls: [{ to: db }, { to: queue }] }
+          queue: { workers: 4, everyMs: null, tries: 10, retryDelayMs: 100, calls: [{ to: gateway }] }
+          db: { tables: *no-outbox }
+        handlers:
+          - { replace: 'text }, { db })', with: 'text }, { db, queue })' }
+          - { replace: return db.transaction(, with: let isNew; const stored = await db.transaction( }
+          - { replace: if (original) return, with: isNew = !original; if (original) return }
+          - *then-push
+          - replace: 'await gateway.push({ chat, message: {'
+            with: 'if (isNew) await queue.publish({ chat, message: {'
+          - { replace: 'queue(_messages,', with: 'queue(messages,' }
+          - {
+              replace: 'const due = await context.db.outbox.query({ dueAt: { lte: Date.now() } });',
+              with: '',
+            }
+          - replace: await Promise.allSettled(due.map(({ chat, seq }) => deliver(chat, seq, context)));
+            with: for (const push of messages) await context.gateway.push(push);
+
+  every-fault:
+    ask: Ben’s laptop reports that he has read up to message 42, and at the same moment his phone reports 43. They may be his first receipts in this chat, and any call can be delayed. His unread count is the chat’s last number minus his read position. How do you store a receipt?
+    approaches:
+      conditional-update:
+        say: I create each member’s row with the chat. A receipt updates it on condition that the stored position is lower. If that fails, I drop the receipt, since it is out of date.
+        tradeOff: The comparison and the write are one atomic step, so the position only moves forwards, in any order of arrival. It needs a row for every member, including those who never read.
+        from: counter-row
+      compare-then-write:
+        say: I create each member’s row with the chat. A receipt reads it from the primary, and writes only a higher position, so a late receipt changes nothing.
+        tradeOff: Both receipts can read the old position and decide to write. If the write of 42 lands last, the position moves backwards, and message 43 is unread again.
+        fails: every-fault
+        rule: unread
+        from: counter-row
+        handlers:
+          - replace: &advance 'await db.members.update({ chat, user }, { readSeq: upTo }, { if: { readSeq: { lt: upTo } } });'
+            with: |-
+              const member = await db.members.get({ chat, user }, { consistency: 'strong' });
+              if (member.readSeq < upTo) await db.members.put({ chat, user, readSeq: upTo });
+      update-or-insert:
+        say: A receipt updates the member’s row on condition that the stored position is lower. Failing that, it inserts the row unless one exists, and is done.
+        tradeOff: Each write is atomic, but the pair is not. Two first receipts both find no row to update, 42 is inserted, and the insert of 43 is rejected and forgotten.
+        fails: every-fault
+        rule: unread
+        from: counter-row
+        handlers:
+          - {
+              replace: 'if (isNew) await tx.members.put(members.map((user) => ({ chat, user, readSeq: 0 })));',
+              with: '',
+            }
+          - { replace: await db.members.update, with: const isAdvanced = await db.members.update }
+          - replace: '{ lt: upTo } } });'
+            with: |-
+              { lt: upTo } } });
+              if (!isAdvanced) await db.members.insert({ chat, user, readSeq: upTo });
+      lock-with-expiry:
+        say: A receipt locks the member in a cache, reads the position, and writes a higher one. The lock expires after 200 ms, which prevents a deadlock after a crash.
+        tradeOff: A delayed request can outlive its lock. The other receipt then stores 43, and the database accepts the late write of 42, because it knows nothing of the lock.
+        fails: every-fault
+        rule: unread
+        from: counter-row
+        parts: { api: { calls: [{ to: db }, { to: cache }] }, cache: {} }
+        handlers:
+          - { replace: 'upTo }, { db })', with: 'upTo }, { db, cache })' }
+          - replace: *advance
+            with: |-
+              const [lock, owner] = [`${chat}:${user}`, crypto.randomUUID()];
+              while (!(await cache.set(lock, owner, { ifAbsent: true, ttlMs: 200 })))
+                await new Promise((resolve) => setTimeout(resolve, 20));
+              const member = await db.members.get({ chat, user }, { consistency: 'strong' });
+              if (member.readSeq < upTo) await db.members.put({ chat, user, readSeq: upTo });
+              await cache.delete(lock, { ifEquals: owner });
