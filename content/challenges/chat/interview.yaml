@@ -246,30 +246,16 @@ whiteboard:
           - *keep-number
           - *then-push
           - { replace: 'clientId, text } });', with: 'clientId, text } }).catch(() => undefined);' }
-      queue-after-commit:
-        say: The request that commits a new message then publishes it to a durable queue. Workers retry with backoff, which gives at-least-once delivery.
-        tradeOff: The queue outlasts the outage, but the commit and the publication are two writes. If the server crashes between them, the message is stored and never pushed. The phone’s retry finds it stored, and publishes nothing.
-        fails: crashes
+      claim-by-deleting:
+        say: Each message commits with an outbox row. A job polls those rows, claims each by deleting it, so two runs cannot both take it, and then pushes.
+        tradeOff: The outbox row is the only record that a push is due, and it is gone before the gateway has answered. A push that fails during the outage is never tried again.
+        fails: gateway-outage
         rule: pushed
         from: counter-row
-        parts:
-          api: { calls: [{ to: db }, { to: queue }] }
-          queue: { workers: 4, everyMs: null, tries: 10, retryDelayMs: 100, calls: [{ to: gateway }] }
-          db: { tables: *no-outbox }
         handlers:
-          - { replace: 'text }, { db })', with: 'text }, { db, queue })' }
-          - { replace: return db.transaction(, with: let isNew; const stored = await db.transaction( }
-          - { replace: if (original) return, with: isNew = !original; if (original) return }
-          - *then-push
-          - replace: 'await gateway.push({ chat, message: {'
-            with: 'if (isNew) await queue.publish({ chat, message: {'
-          - { replace: 'queue(_messages,', with: 'queue(messages,' }
-          - {
-              replace: 'const due = await context.db.outbox.query({ dueAt: { lte: Date.now() } });',
-              with: '',
-            }
-          - replace: await Promise.allSettled(due.map(({ chat, seq }) => deliver(chat, seq, context)));
-            with: for (const push of messages) await context.gateway.push(push);
+          - { replace: 'await db.outbox.delete({ chat, seq });', with: '' }
+          - replace: 'await db.outbox.update({ chat, seq }, { dueAt: Date.now() + leaseMs });'
+            with: if (!(await db.outbox.delete({ chat, seq }))) return;
 
   every-fault:
     ask: Ben’s laptop reports that he has read up to message 42, and at the same moment his phone reports 43. They may be his first receipts in this chat, and any call can be delayed. His unread count is the chat’s last number minus his read position. How do you store a receipt?
