@@ -65,7 +65,8 @@ describe('the questions for the whiteboard', () => {
         const chosen = approaches.filter(({ say }) => measure(say) === target);
         return soundShare(chosen) - soundShare(approaches);
       });
-      expect(sum(gains) / questions.length, extreme.name).toBeLessThan(0.1);
+      // A sign of a wrong approach helps as much as one of a right approach.
+      expect(Math.abs(sum(gains)) / questions.length, extreme.name).toBeLessThan(0.1);
     }
   });
 });

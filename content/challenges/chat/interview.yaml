@@ -95,7 +95,7 @@ whiteboard:
               await gateway.push({ chat, message: { seq: stored, sender, clientId, text } });
               return stored;
       append-to-log:
-        say: I read the chat’s highest number, without a lock, and insert the message under the next. If that is rejected, I look for its ID, and otherwise try again.
+        say: I get the chat’s highest number with a strongly consistent read, and insert the message under the next. If that is rejected, I look for its ID, and otherwise try again.
         tradeOff: The primary key decides who gets each number, so you need neither a counter nor a transaction. But no other row commits with the message, and senders in a busy chat need several attempts.
         parts:
           queue: null
@@ -220,7 +220,7 @@ whiteboard:
     change: I have given each shard a synchronous replica, which takes over if its primary dies.
     approaches:
       outbox:
-        say: Each message commits with a row that says that its push is due. A job polls those rows once a second, and deletes each after the gateway has accepted it.
+        say: Each message commits with a row that says that its push is due. A job polls those rows, reads each message from the primary, and deletes its row once the gateway has it.
         tradeOff: With this transactional outbox, no message exists without the record that it needs a push. It costs three more writes per message, and a push waits for the next run of the job.
         from: counter-row
       latest-push:

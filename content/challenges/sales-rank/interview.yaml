@@ -142,7 +142,7 @@ whiteboard:
         parts: { queue: null, api: { calls: [{ to: db }] } }
         handlers: *in-the-request
       precomputed-lists:
-        say: Once a second, a job reads all the counts and stores each category’s top ten in one row, even if nothing has sold. A request fetches that row.
+        say: Once a second, a job reads all the counts and stores each category’s top ten in one row, even if nothing has sold. A request for a list fetches that row.
         tradeOff: A sort happens once a second, however many shoppers there are, and a sale updates no index. But the lists lag behind the sales, and the job’s work grows with the catalogue.
         from: one-row-per-product
       sort-on-replicas:
@@ -205,7 +205,7 @@ whiteboard:
     ask: The table of sale IDs gains 13 million rows a day, and you never delete one. The checkout can repeat a sale at any time within an hour of the original, on a quiet night or in a flash sale. The counts must stay exact. How do you stop that table from growing for ever?
     approaches:
       expiring-ids:
-        say: Each ID expires two hours after it is written, and I keep no other record of the sale. If a worker does not find an ID, it counts the sale as new.
+        say: Each ID expires two hours after it is written, and I keep no other record of the sale. If a worker does not find an ID, it takes the sale for a new one, and counts it.
         tradeOff: Each ID outlives the last repeat by an hour, and the table holds about a million rows. But a sale that is replayed later than that, such as after a long outage of the workers, counts twice.
         from: batched-stream
         handlers:

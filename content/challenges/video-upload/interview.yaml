@@ -81,7 +81,7 @@ whiteboard:
           - replace: // The object store has the file, and has already told the queue.
             with: await objects.put(id, file);
       task-per-rendition:
-        say: Each rendition is a task. Its worker writes a row for that rendition, and any worker that then finds three rows upserts a listing, keyed by start time and ID.
+        say: Each rendition is a task. Its worker writes a row for that rendition, and then reads the rows from the primary. If it finds three, it upserts a listing, keyed by start time and ID.
         tradeOff: A repeated task overwrites its own row, and a failure repeats just one encoding. In return, every task fetches the original, and you need more tables and more workers.
         parts: &three-tasks
           cdn: null
