@@ -16,7 +16,7 @@ handlers:
   dataScale: 300000
   invariants:
     matches-bank: From 3 s after a sync was accepted, the totals include everything that the account had when the sync was sent, pending or posted, even during a later import or change of category. In the last two stages, the limit is 15 s.
-    counted-once: At no moment do the totals count a purchase twice, whether it was in two statements, or was first pending and then posted.
+    counted-once: At no moment does a total exceed what was spent. No purchase counts twice, whether it was in two statements, or was first pending and then posted.
     category-kept: Within the same time after a user has changed a category, the totals follow the change, and no import undoes it.
     no-polling: From 3 s after an account’s last sync, its statement is fetched at most twice in any 10 s. This limit does not apply in the last two stages.
   stages:

@@ -45,14 +45,14 @@ function describe(allowed: number[]): string {
     : `${euros(most)}, or as little as ${euros(least)} while changes are in progress`;
 }
 
-/** Looks for the purchase that explains a wrong total, and for the requests that show what happened to it. */
+/** Looks for a purchase whose amount matches the error of a total, and for the requests that show what happened to it. */
 function diagnose(
   purchases: Purchase[],
   category: string | undefined,
   shown: number,
   allowed: number[],
   isSumRight: boolean,
-): [invariant: string, cause: string, evidence: (Exchange | undefined)[]] {
+): [invariant: string, detail: string, evidence: (Exchange | undefined)[]] {
   const suspects = purchases.filter(
     (each) => category === undefined || each.categories.some(({ value }) => value === category),
   );
@@ -77,8 +77,8 @@ function diagnose(
   const missing = offBy(-1, suspects);
   if (twice) {
     const [first = [], posted] = twice.entries.map(({ requests }) => requests);
-    const cause = `It seems that ${name(twice)} is counted twice${posted ? ': as pending and as posted' : ''}.`;
-    return ['counted-once', cause, posted ? [first.at(-1), posted[0]] : first.slice(0, 2)];
+    const detail = `The excess equals the pending or posted amount of ${name(twice)}.`;
+    return ['counted-once', detail, posted ? [first.at(-1), posted[0]] : first.slice(0, 2)];
   }
   const outdated = suspects.find(({ entries: [pending, posted] }) => {
     return pending && posted && allowed.includes(shown - pending.value.cents + posted.value.cents);
@@ -86,12 +86,14 @@ function diagnose(
   const lost = missing ?? outdated;
   if (lost) {
     const { overtaken, requests } = latest(lost.entries);
-    const cause = `It seems that ${name(lost)} ${missing ? 'is missing' : 'still has its pending amount'}.`;
+    const detail = missing
+      ? `The shortfall equals the pending or posted amount of ${name(lost)}.`
+      : `The error equals the change in ${name(lost)} since it was pending.`;
     return overtaken
-      ? ['matches-bank', `${cause} An older statement arrived after one that had it.`, overtaken]
-      : ['matches-bank', cause, requests.slice(0, 2)];
+      ? ['matches-bank', `${detail} An older statement arrived after one that had it.`, overtaken]
+      : ['matches-bank', detail, requests.slice(0, 2)];
   }
-  // Several purchases are wrong, so the best guess is the latest syncs.
+  // No single purchase matches the error, so the trace shows the latest syncs.
   const entries = suspects.map((each) => latest(each.entries));
   const syncs = [...new Set(entries.flatMap(({ requests }) => requests))].sort((a, b) => a.sentAt - b.sentAt);
   const last = syncs.at(-1);
@@ -123,7 +125,7 @@ export async function checkTotals(world: World<Api>, own: Account[], month: stri
   if (wrong === undefined && allowedTotal.includes(total)) return;
   const [shown, allowed] =
     wrong === undefined ? [total, allowedTotal] : [output[wrong] ?? 0, allowedIn(wrong)];
-  const [invariant, cause, evidence] = diagnose(
+  const [invariant, detail, evidence] = diagnose(
     purchases,
     wrong,
     shown,
@@ -131,5 +133,8 @@ export async function checkTotals(world: World<Api>, own: Account[], month: stri
     allowedTotal.includes(total),
   );
   const facts = `User \`${user}\` sees ${euros(shown)} for ${wrong ?? 'all categories'} in ${month}, but has spent ${describe(allowed)}.`;
-  world.fail(invariant, `${facts} ${cause}`.trim(), [...evidence.filter((each) => each !== undefined), read]);
+  world.fail(invariant, `${facts} ${detail}`.trim(), [
+    ...evidence.filter((each) => each !== undefined),
+    read,
+  ]);
 }
