@@ -116,7 +116,7 @@ whiteboard:
     approaches:
       queue-and-user-shards:
         from: default-retries
-        say: A sync is answered once it is in a queue, and workers call the bank. I shard by user, so a user’s whole history is on one server, and I still add up the month on each read.
+        say: A sync is answered once it is in a queue, and workers call the bank. I shard by user, so a user’s whole history is on one server. Each read adds up the month.
         tradeOff: No request waits for the bank, and each query goes to one shard, so more shards add capacity. But an accepted sync is not yet in the totals, and every call to the bank occupies a worker.
       wait-for-the-bank:
         say: I shard by user, so each query reaches one server. The service calls the bank with non-blocking I/O, on enough instances that no sync waits for another, and then answers.
@@ -206,7 +206,7 @@ whiteboard:
     approaches:
       row-for-each-choice:
         from: sum-on-read
-        say: The service stamps each change with the current time, and adds it as a new row without reading anything. The totals use the newest row for each purchase.
+        say: The service stamps each change with the current time, and adds it as a new row without reading anything. The totals use each purchase’s newest row.
         tradeOff: A late write keeps its old timestamp and overwrites nothing, so the order of arrival does not matter. The rows accumulate, and the clocks must differ by less than the time between two changes.
       one-upsert:
         from: sum-on-read
