@@ -191,6 +191,6 @@ whiteboard:
               };
       messages-in-order:
         say: One row decides, and an outbox entry commits in the same transaction. A queue carries each “add” or “remove” to a worker, which applies it to both lists.
-        tradeOff: The outbox loses no change, but the queue does not keep them in order. If an “add” is applied after the “remove” that followed it, a list keeps a friendship that has ended.
+        tradeOff: The outbox loses no change, but the queue does not keep them in order. If a message is applied after a newer one for the same pair, it undoes the later change in the lists.
         fails: every-fault
         rule: right-list

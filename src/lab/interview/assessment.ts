@@ -4,7 +4,7 @@ import type { InterviewSkill } from '../../domain/course/lesson.ts';
 import { admit } from '../challenge/admit.ts';
 import { describeCost } from '../challenge/describe.ts';
 import type { SubmittedDesign } from '../challenge/judge-submission.ts';
-import type { ChallengeVerdict } from '../challenge/judge.ts';
+import type { ChallengeVerdict, ScenarioVerdict } from '../challenge/judge.ts';
 import type { Challenge, ChallengeStage } from '../challenge/schema.ts';
 import type { Measurement } from '../engine/measure.ts';
 import {
@@ -31,14 +31,20 @@ type Failure = Answer['failures'][number];
 export const hasRun = ({ scenarios }: ChallengeVerdict): boolean =>
   scenarios.length > 0 && !scenarios.some(({ isFault }) => isFault);
 
-function failuresOf(challenge: Challenge, verdict: ChallengeVerdict): Failure[] {
+/** The violation of `preferredRule` if there is one, or else the first. A missed objective comes with its overload. */
+function summariseFailure({ id, title, missed, result }: ScenarioVerdict, preferredRule?: string): Failure {
+  const violations = result?.violations ?? [];
+  const preferred = violations.find(({ invariant, rule }) => (invariant ?? rule) === preferredRule);
+  const main = preferred ?? violations[0];
+  if (!main) return { scenario: id, title, text: missed[0] ?? '' };
+  if (main.rule === 'invariant') return { scenario: id, title, text: main.text, isInvariant: true };
+  const overload = violations.find((each) => each.rule === 'overload' && each !== main);
+  return { scenario: id, title, text: overload ? `${main.text} ${overload.text}` : main.text };
+}
+
+function failuresOf(challenge: Challenge, verdict: ChallengeVerdict, preferredRule?: string): Failure[] {
   const unpassed = verdict.scenarios.filter(({ state }) => state !== 'passed');
-  const failures = unpassed.map(({ id, title, missed, result }): Failure => ({
-    scenario: id,
-    title,
-    text: missed[0] ?? '',
-    ...(result?.violations[0]?.rule === 'invariant' && { isInvariant: true }),
-  }));
+  const failures = unpassed.map((each) => summariseFailure(each, preferredRule));
   if ((verdict.cost ?? 0) > challenge.budget)
     failures.push({
       scenario: 'normal',
@@ -92,8 +98,8 @@ export function summariseRun(
   'approach' | 'say' | 'tradeOff' | 'isSound' | 'design' | 'isPassed' | 'failure' | 'measured' | 'parts'
 > {
   const isPassed = countStages(verdict.marks) > index;
-  const failures = failuresOf(challenge, verdict);
   // Of several failures, the one that the trade-off explains.
+  const failures = failuresOf(challenge, verdict, approach.rule);
   const explained = failures.find(
     ({ scenario, isBudget }) => approach.fails === (isBudget ? 'budget' : scenario),
   );

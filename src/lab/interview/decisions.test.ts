@@ -30,12 +30,13 @@ interface Trial {
   approach?: Approach;
   fails?: string;
   cost?: number;
+  violations?: object[];
 }
 
-function verdictOn({ fails, cost = 300 }: Trial, index: number) {
+function verdictOn({ fails, cost = 300, violations = [] }: Trial, index: number) {
   const simulate: Simulate<Measurement> = async ({ program }) => {
     const met = program?.scenario !== fails;
-    return { met, judged: true, violations: [], cost, parts: {}, explanation: {} } as unknown as Measurement;
+    return { met, judged: true, violations, cost, parts: {}, explanation: {} } as unknown as Measurement;
   };
   return judge(challenge, scenarios, sized, simulate, { maxStages: index + 1, stopAtFailure: true });
 }
@@ -65,6 +66,24 @@ it('tells a wrong approach from wrong sizes, and stores both', async () => {
   });
   expect(weakSkills(attempt, stages)).toEqual(['scaling']);
   expect(parseAttempts(JSON.stringify([attempt]))).toEqual([attempt]);
+});
+
+it('follows up on the invariant that the trade-off explains, and names the overload behind slow requests', async () => {
+  const broken = ['map', 'seat'].map((name) => ({
+    rule: 'invariant',
+    invariant: name,
+    text: `Wrong ${name}.`,
+  }));
+  const slow = [
+    { rule: 'p99Ms', text: 'It is slow.' },
+    { rule: 'overload', text: 'Database is overloaded.' },
+  ];
+  const { decisions } = await interview([
+    { approach: { ...wrong, rule: 'seat' }, fails: 'launch', violations: broken },
+    { fails: 'launch', violations: slow },
+  ]);
+  const texts = decisions[0].runs.map(({ failure }) => failure?.text);
+  expect(texts).toEqual(['Wrong seat.', 'It is slow. Database is overloaded.']);
 });
 
 it('ignores a run that ends after the question was passed, and asks no question twice', async () => {
