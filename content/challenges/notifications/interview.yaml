@@ -61,11 +61,17 @@ whiteboard:
       user-and-key:
         say: I let repeats through the queue, so a worker sends each of them. It joins the user’s ID and the caller’s key, and gives the provider that as the idempotency key.
         tradeOff: The provider sees all the calls, so it catches a repeat even when two workers send at once. But each repeat costs a call, and the protection ends after 24 hours.
-        from: provider-remembers
+        from: two-queues
         parts: &one-queue
           api: { calls: [{ to: db }, { to: queue }] }
+          queue: { title: null }
           queue-2: null
         handlers:
+          - &no-lookup
+            replace: |-
+              const outcome = await db.outcomes.get({ user, key });
+                if (outcome) return;
+            with: ''
           - &same-queue
             replace: "notification.topic === 'login' ? context.queue : context.queue2"
             with: context.queue
@@ -75,22 +81,24 @@ whiteboard:
         tradeOff: The caller’s key is unique only for one user. The first user with that key gets the notification, and the provider drops those of all the others as repeats.
         fails: quiet-day
         rule: delivered
-        from: provider-remembers
+        from: two-queues
         parts: *one-queue
         handlers:
           - *same-queue
           - *no-bulk-workers
+          - *no-lookup
           - { replace: '`${user}:${key}`', with: key }
       content-hash:
         say: I hash the user’s ID and the text, and give the provider that as the idempotency key. That catches a repeat without relying on the caller to choose keys well.
         tradeOff: Equal content does not make a request a repeat. A user’s second notification with the same text has the same hash, so the provider drops it.
         fails: quiet-day
         rule: delivered
-        from: provider-remembers
+        from: two-queues
         parts: *one-queue
         handlers:
           - *same-queue
           - *no-bulk-workers
+          - *no-lookup
           - { replace: '`${user}:${key}`', with: 'String(hashString(`${user}:${text}`))' }
       check-then-send:
         say: I deduplicate on my side instead. A worker reads the status for the user and key from the primary, sends if there is none, and records it once the provider answers.
@@ -122,7 +130,7 @@ whiteboard:
         from: two-queues
         parts:
           api: { calls: [{ to: db }, { to: queue }] }
-          queue: { workers: 6 }
+          queue: { title: null, workers: 6 }
           queue-2: null
         handlers: [*same-queue, *no-bulk-workers]
       consent-on-arrival:

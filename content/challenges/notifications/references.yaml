@@ -4,8 +4,10 @@ two-queues:
   parts:
     shop: { calls: [{ to: api }] }
     api: { calls: [{ to: db }, { to: queue }, { to: queue-2 }] }
-    queue: { workers: 3, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
-    queue-2: { workers: 4, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
+    queue:
+      { title: Login codes, workers: 3, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
+    queue-2:
+      { title: Marketing, workers: 4, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
     db:
       cores: 2
       tables:
@@ -21,9 +23,11 @@ outbox-and-relay:
   parts:
     shop: { calls: [{ to: api }] }
     api: { calls: [{ to: db }] }
-    queue: { workers: 5, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
-    queue-2: { workers: 4, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
-    queue-3: { everyMs: 500, calls: [{ to: db }, { to: queue }, { to: queue-2 }] }
+    queue:
+      { title: Login codes, workers: 5, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
+    queue-2:
+      { title: Marketing, workers: 4, tries: 20, calls: [{ to: db }, { to: provider, timeoutMs: 300 }] }
+    queue-3: { title: Relay, everyMs: 500, calls: [{ to: db }, { to: queue }, { to: queue-2 }] }
     db:
       cores: 4
       tables:
@@ -46,7 +50,7 @@ codes-from-the-service:
   tight: true
   parts:
     api: { calls: [{ to: db }, { to: queue }, { to: provider, timeoutMs: 300 }] }
-    queue: { workers: 1, batch: 4 }
+    queue: { title: null, workers: 1, batch: 4 }
     queue-2: null
   handlers:
     - replace: for (const notification of notifications) await deliver(notification, context);

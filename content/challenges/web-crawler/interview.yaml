@@ -190,7 +190,7 @@ whiteboard:
         parts:
           cache: null
           queue: { workers: 2, calls: [{ to: db }, { to: queue-3 }, { to: web }] }
-          queue-3: { workers: 1, batch: 20, calls: [{ to: db }] }
+          queue-3: { title: Link checkers, workers: 1, batch: 20, calls: [{ to: db }] }
         handlers:
           - *without-cache
           - { replace: 'addLinks(response.links, context)', with: context.queue3.publish(response.links) }

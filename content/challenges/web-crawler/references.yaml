@@ -4,8 +4,8 @@ urls-and-hosts:
   parts:
     users: { calls: [{ to: api }] }
     api: { calls: [{ to: db }] }
-    queue: { workers: 5, batch: 10, calls: [{ to: db }, { to: cache }, { to: web }] }
-    queue-2: { everyMs: 500, calls: [{ to: db }, { to: queue }] }
+    queue: { title: Fetchers, workers: 5, batch: 10, calls: [{ to: db }, { to: cache }, { to: web }] }
+    queue-2: { title: Dispatcher, everyMs: 500, calls: [{ to: db }, { to: queue }] }
     cache: {}
     db:
       shards: 3

@@ -24,7 +24,8 @@ export const marketingTopics: readonly MarketingTopic[] = ['offers', 'news'];
 const urgentMs = 1_000;
 
 const nameOf = ({ input }: Tracked): string => `\`${input.key}\` for user ${input.user}`;
-const inSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(2))} s`;
+/** Rounds up, so that a time just over a limit is not printed as that limit. */
+const inSeconds = (ms: number): string => `${Math.ceil(ms / 10) / 100} s`;
 
 export function createClients(world: World<Api>) {
   const { random, scenario, graceMs } = world;
