@@ -1,5 +1,6 @@
 /** The start of an interview with a script: the learner asks questions, and then sees what they missed. */
 import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { plural } from '../../../domain/text.ts';
 import { Button } from '../../../figures/parts/button.tsx';
 import { enterPhase, pause, phases, resume } from '../../../lab/interview/attempt.ts';
@@ -45,13 +46,7 @@ export function Clarification({ script: { opening, questions }, attempt, onChang
             >
               <InlineCode text={ask} />
             </button>
-            <div aria-live="polite">
-              {asked.includes(id) && (
-                <blockquote>
-                  “<InlineCode text={answer} />”
-                </blockquote>
-              )}
-            </div>
+            <div aria-live="polite">{asked.includes(id) && <ClarifyingAnswer text={answer} />}</div>
           </li>
         ))}
       </ul>
@@ -67,6 +62,17 @@ export function Clarification({ script: { opening, questions }, attempt, onChang
         </Button>
       </p>
     </section>
+  );
+}
+
+/** The interviewer's answer. It scrolls into view, because the footer may cover the place where it appears. */
+function ClarifyingAnswer({ text }: { text: string }) {
+  const quote = useRef<HTMLQuoteElement>(null);
+  useLayoutEffect(() => quote.current?.scrollIntoView({ block: 'nearest' }), []);
+  return (
+    <blockquote ref={quote}>
+      “<InlineCode text={text} />”
+    </blockquote>
   );
 }
 
@@ -91,7 +97,7 @@ export function Briefing({
           </h2>
           <p class="soft">
             The clock is paused at {formatElapsed(attempt.countedMs)}. Read the full brief on this page before
-            you go on: your design must meet all of it.
+            you go on: your final design must meet all of it.
           </p>
           <ReviewedQuestions title="What you missed" questions={review.missed} isMissed />
           <ReviewedQuestions title="Questions that only cost time" questions={review.wasted} />

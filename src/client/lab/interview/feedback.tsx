@@ -70,7 +70,7 @@ export function Requirements({ script, attempt }: { script: PageScript | undefin
           ))}
         </ul>
       )}
-      <p class="report-notes">{notes ? `Your notes: ${notes}` : 'You took no notes.'}</p>
+      <p class="report-notes">{notes ? `Your notes: ${notes}` : 'You noted no requirements.'}</p>
     </section>
   );
 }

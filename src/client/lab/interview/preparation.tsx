@@ -109,8 +109,10 @@ export function EstimatesForm({ attempt, onChange, traffic }: StepProps & { traf
       <h2 id="interview-step" tabIndex={-1}>
         Estimates
       </h2>
-      <blockquote>“Think of the design that you have in mind. What does it need at these rates?”</blockquote>
-      <p>{rates.join(' · ')}</p>
+      <blockquote>
+        “Think of the design that you have in mind. What does it need at the full traffic?”
+      </blockquote>
+      <p>{rates.join(' · ')}. Where the brief adds further traffic, use the total that it gives.</p>
       {Object.values(quantities).map(({ title, rule, fields }) => (
         <fieldset key={title}>
           <legend>

@@ -42,7 +42,7 @@ export function CommonSections(props: ReportProps) {
 
 const reasons: Record<InterviewSkill, string> = {
   timing: 'the time ran out',
-  requirements: 'you missed a requirement',
+  requirements: 'you did not find every requirement',
   estimates: 'an estimate was not close',
   scaling: 'for the question about scale',
   failures: 'for the questions about faults',
