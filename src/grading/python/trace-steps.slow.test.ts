@@ -150,7 +150,9 @@ it('shows locals, the globals in use and all kinds of field, and nothing of the 
 
 it('runs none of the learner’s code to read a value', async () => {
   const { outcome, steps } = await callOf('look(');
-  expect(variablesAfter(steps)['spies']).toContain("'', 0, Spy, Lazy{}, OrderedDict{Spy{}: 1}, <class Spy>");
+  expect(variablesAfter(steps)['spies']).toContain(
+    "'', 0, Spy{args: ()}, Lazy{}, OrderedDict{Spy{}: 1}, <class Spy>",
+  );
   expect(outcome).toBe('(13, [])');
 });
 
