@@ -163,7 +163,7 @@ whiteboard:
           db: { replicas: null, replication: null, tables: *no-outbox }
         handlers: *push-at-once
       by-day:
-        say: I partition counters by chat, and messages by the day on which they are sent, so no partition grows for ever. A query for a chat asks each shard’s index.
+        say: I partition counters by chat, and messages by the day on which they are sent, so no partition grows without bound. A query for a chat asks each shard’s index.
         tradeOff: All of today’s messages go to one shard, and most commits also involve the shard of a counter. Today’s shard is overloaded, however many others you add.
         fails: normal
         from: counter-row

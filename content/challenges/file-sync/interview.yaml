@@ -234,7 +234,7 @@ whiteboard:
         handlers: *hash-as-key
       no-trash:
         say: Commits keep a reference count in each chunk’s row. I delete an old row if its count is still 0, and only then its object, so no row ever points to a missing object.
-        tradeOff: No file is damaged, but the row was the only record of the object. If the collector crashes between the two deletions, no later run finds that object, and you pay for it for ever.
+        tradeOff: No file is damaged, but the row was the only record of the object. If the collector crashes between the two deletions, no later run finds that object, and you pay for it indefinitely.
         fails: crashes
         rule: collected
         parts:

@@ -182,7 +182,7 @@ whiteboard:
     approaches:
       row-per-outcome:
         say: After sending, a worker writes a permanent row. It looks for that row before it sends, and if the lookup fails, even a login code waits for a retry.
-        tradeOff: The row catches a late repeat, and the idempotency key covers the time before the row is written. The table grows for ever, and nothing is sent while the database is down.
+        tradeOff: The row catches a late repeat, and the idempotency key covers the time before the row is written. The table grows without bound, and nothing is sent while the database is down.
         from: two-queues
       outbox-and-relay:
         say: The service inserts a permanent row for each notification, so a repeat is ignored. A relay passes due rows to the queues, where workers lease and send them.

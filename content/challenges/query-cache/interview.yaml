@@ -143,7 +143,7 @@ whiteboard:
       stale-while-revalidate:
         from: removals-for-each-search
         say: I store removed URLs in a table, and filter each search against it. A partial answer keeps the usual TTL, and a hit on it starts a refresh in the background.
-        tradeOff: The refresh helps only the search after the next one. Whoever first repeats the query gets the partial answer, however long ago the shard came back.
+        tradeOff: The refresh helps only the search after the next one. The first user to repeat the query gets the partial answer, however long ago the shard came back.
         fails: changes
         rule: fresh
         parts: *one-node

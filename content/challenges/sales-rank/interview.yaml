@@ -202,7 +202,7 @@ whiteboard:
         rule: never-twice
 
   every-fault:
-    ask: The table of sale IDs gains 13 million rows a day, and you never delete one. The checkout can repeat a sale at any time within an hour of the original, on a quiet night or in a flash sale. The counts must stay exact. How do you stop that table from growing for ever?
+    ask: The table of sale IDs gains 13 million rows a day, and you never delete one. The checkout can repeat a sale at any time within an hour of the original, on a quiet night or in a flash sale. The counts must stay exact. How do you stop that table from growing without bound?
     approaches:
       expiring-ids:
         say: Each ID expires two hours after it is written, and I keep no other record of the sale. If a worker does not find an ID, it takes the sale for a new one, and counts it.

@@ -213,7 +213,7 @@ whiteboard:
       state-in-the-index:
         from: one-table
         say: I leave them in the table for good. The index is ordered by channel, state and start time, so a list reads ten rows from the range of ready videos.
-        tradeOff: A list examines no unfinished upload, and a late file still finds its row. But abandoned rows take up storage for ever, and publishing a video has to move its index entry.
+        tradeOff: A list examines no unfinished upload, and a late file still finds its row. But abandoned rows take up storage indefinitely, and publishing a video has to move its index entry.
       filter-after-limit:
         from: one-table
         say: They expire after a day unless they become ready, which keeps them rare. A list fetches the channel’s newest 100 rows, and returns the first ten that are ready.

@@ -1,4 +1,4 @@
-/** The writes that a trace leaves out between two steps on the same data. Unless it says so, the earlier step seems to have caused them. */
+/** Summarises the writes that a trace omits between two steps on the same data, so that no value changes without a step. */
 import { createStep, type Access, type TrailStep } from '../trail.ts';
 import { areEqual } from '../values.ts';
 import { itemOf } from './journal.ts';
