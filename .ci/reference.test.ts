@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { readApi } from './reference/api.ts';
 import { listFields } from './reference/fields.ts';
+import { formatLimits } from './reference/limits-page.ts';
 import { generatePages } from './reference/pages.ts';
 
 test('the generated pages of the guide are current', async () => {
@@ -51,4 +52,20 @@ export const sleep = wait;`;
     '### `wait`\n\n```ts\nfunction wait(options: Options): void\n```\n\nWaits.',
     '### `Options`\n\n- `delay?: number`\\\n  In ms.\n\nThis type cannot be imported.',
   ]);
+});
+
+test('a limit has its value and its comment, and one without a comment is an error', () => {
+  const source = `const limits = {
+  /** One file. */
+  fileBytes: 2 * mib,
+  /** Files in a zip. */
+  files: 50_000,
+  depth: 3,
+};`;
+  const limits = { fileBytes: 2_097_152, files: 50_000 };
+  expect(formatLimits(limits, source).split('\n').slice(2)).toEqual([
+    '| One file. | 2 MiB |',
+    '| Files in a zip. | 50,000 |',
+  ]);
+  expect(() => formatLimits({ ...limits, depth: 3 }, source)).toThrow('`depth` needs a comment');
 });

@@ -78,7 +78,7 @@ function typesMentionedIn(declaration: ts.Node, checker: ts.TypeChecker): ts.Sym
 const jsDocOf = (node: ts.Node): ts.JSDoc | undefined =>
   ts.getJSDocCommentsAndTags(node).findLast(ts.isJSDoc);
 
-function commentOf(node: ts.Node): string {
+export function commentOf(node: ts.Node): string {
   const comment = jsDocOf(node);
   // An empty line follows a comment about the whole file.
   if (!comment || node.getSourceFile().text.startsWith('\n\n', comment.end)) return '';

@@ -12,6 +12,7 @@ import { scoringSchema } from '../../src/domain/scoring/schemas.ts';
 import { allOrNothing } from '../../src/domain/scoring/scoring.ts';
 import { siteSchema } from '../../src/domain/site/site.ts';
 import * as challenge from '../../src/lab/challenge/schema.ts';
+import { faultRules } from '../../src/lab/handlers/search/faults.ts';
 import { interviewScriptSchema } from '../../src/lab/interview/script.ts';
 import { callSchema, clientCallSchema } from '../../src/lab/model/call.ts';
 import { componentSchemas } from '../../src/lab/model/components.ts';
@@ -81,10 +82,15 @@ const kataSections: Section[] = [
   { heading: '`rules.yaml`', schema: rulesSchema },
 ];
 
+const searchFaults = Object.entries(faultRules).map(([name, { describe }]) =>
+  listItem(`**${code(name)}**. ${describe(code('pauseMs'))}`),
+);
+
 const challengeSections: Section[] = [
   { heading: '`challenge.yaml`', schema: challenge.challengeFileSchema },
   { heading: 'Rules for calls', schema: challenge.settingRulesSchema },
   { heading: '`scenarios.yaml`', text: 'A map of scenarios, by ID.', schema: challenge.scenariosSchema },
+  { heading: 'Faults of a search', text: searchFaults.join('\n') },
   {
     heading: '`references.yaml`',
     text: 'A map of designs that must pass, by name.',
@@ -162,7 +168,7 @@ const pages = [
     file: 'challenge-files.md',
     title: 'Challenge files',
     introduction: 'The fields of a challenge’s YAML files.',
-    source: 'the schemas in `src/lab/challenge/` and `src/lab/interview/`',
+    source: 'the definitions in `src/lab/`',
     sections: challengeSections,
   },
   {

@@ -5,11 +5,12 @@ import { root } from '../../src/loaders/root.ts';
 import { apiPages } from './api-pages.ts';
 import { commandsPage } from './commands-page.ts';
 import { filePages } from './file-pages.ts';
+import { limitsPage } from './limits-page.ts';
 import { paragraphs } from './markdown.ts';
 
 /** The text that each generated page should have, by its absolute path. */
 export async function generatePages(): Promise<Map<string, string>> {
-  const pages = [commandsPage(), ...filePages(), ...apiPages(root)];
+  const pages = [commandsPage(), ...filePages(), ...apiPages(root), limitsPage(root)];
   const texts = new Map<string, string>();
   for (const { file, title, introduction, source, body } of pages) {
     const filepath = join(root, 'content/guide', file);

@@ -39,6 +39,7 @@ const readers = [
       'handlers-api',
       'handlers-reference',
       'storage-reference',
+      'limits',
     ],
   },
   {

@@ -6,12 +6,12 @@ import {
   type Entry,
   type ZipFile,
 } from 'yauzl';
+import { inputLimits } from '../../domain/input/limits.ts';
 import { isJunkFile } from '../../domain/junk-files.ts';
 import { toPosixPath } from '../../domain/text.ts';
 import { tooLargeError, type FileEntry } from './file-entries.ts';
 
-/** More files than a whole university submits. A malicious zip can list millions. */
-const maxEntries = 200_000;
+const maxEntries = inputLimits.filesInClassZip;
 
 /** An open zip; its files can be read until it is closed. */
 interface OpenZip {

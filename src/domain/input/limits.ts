@@ -3,43 +3,55 @@ import { plural } from '../text.ts';
 
 const mib = 1_048_576;
 
-/** The limits on what a learner imports or hands in, and on an instructor's tables. The guide lists them in “Submissions and rosters”. */
+/** The limits on what a learner imports or hands in, and on an instructor's tables. The guide shows these comments. */
 export const inputLimits = {
-  /** One source file: far more than any kata needs. */
+  /** One source file. */
   codeBytes: folderLimits.fileBytes,
-  /** The source files of one kata: their number, and their size together. */
+  /** Source files for one kata. */
   codeFiles: folderLimits.files,
+  /** Those files together. */
   totalCodeBytes: 4 * mib,
-  /** A zip of one learner's folder, which may include `node_modules`. */
+  /** On the site: a zip of one learner's folder, with any `node_modules`. In `grade`: a nested zip of a class, unpacked. */
   zipBytes: 256 * mib,
-  /** The list of such a zip's files, which is read whole. */
+  /** On the site: the list of a zip's files, which is read whole. */
   zipDirectoryBytes: 16 * mib,
-  /** The files and subfolders of such a zip or folder, and how deeply they are nested. */
+  /** Files and subfolders in one learner's folder or zip. */
   entries: 50_000,
+  /** Levels of those folders. */
   folderDepth: 16,
-  /** What one student hands in to a class: its zips, their nesting, and all that is read from them. */
+  /** In `grade`: files in the zip of a class. A malicious zip can list millions, so a larger one is not graded. */
+  filesInClassZip: 200_000,
+  /** In `grade`: zips from one student. */
   zips: 100,
+  /** In `grade`: levels of zips inside zips. */
   zipDepth: 3,
+  /** In `grade`: all data that is read for one student. */
   unpackedBytes: 128 * mib,
-  /** Its folders that hold a solution, and the versions of one file that are graded. */
+  /** In `grade`: one student's folders that hold a solution. */
   solutions: 100,
+  /** In `grade`: versions of one file, and solutions of one exercise. Further ones are not graded. */
   revisions: 20,
-  /** A zip among the submissions that seems to hold more students, and is not from an LMS, is one student's. */
+  /** In `grade`: students in a nested zip whose files no LMS has named. A larger one counts as one student's. */
   studentsInNestedZip: 1_000,
-  /** An export with a long history is a tenth of this. */
+  /** An export, or in `grade` a nested zip. An export with a long history is a tenth of this. */
   exportBytes: 64 * mib,
-  /** The katas in an export. */
+  /** Katas in an export. */
   workspaces: 1_000,
   /** The report of a local run. */
   reportBytes: 16 * mib,
+  /** Tests in that report. */
   reportTests: 2_000,
-  /** A JSON file's values in total, the values in one array or object, and how deeply those are nested. */
+  /** Values in a JSON file or trace. */
   jsonValues: 1_000_000,
+  /** Values in one of its arrays or objects. */
   jsonItems: 50_000,
+  /** Levels of its arrays and objects. */
   jsonDepth: 64,
-  /** A roster, a list of teams or of adjustments. A gradebook of 10,000 students and 200 columns fits. */
+  /** A roster, or a list of teams or adjustments. A gradebook of 10,000 students and 200 columns fits. */
   tableBytes: 16 * mib,
+  /** Lines in such a file, including empty ones. */
   tableLines: 100_000,
+  /** Cells in such a file, including empty ones. */
   tableCells: 3_000_000,
 } as const;
 

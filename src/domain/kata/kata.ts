@@ -62,12 +62,12 @@ const stageSchema = z.strictObject({
   privateSuite: suiteFile
     .optional()
     .describe(
-      'in an assignment: more tests of this stage, which only `grade` runs and the site never contains',
+      'in an assignment: more tests of this stage, which count in grading and which the site never contains',
     ),
   private: z
     .boolean()
     .optional()
-    .describe('in an assignment: only `grade` runs this stage, and the site never contains its suite'),
+    .describe('in an assignment: this stage counts in grading, and the site never contains its suite'),
   lesson: lessonRef.optional().describe('the lesson that teaches it, as `<part>/<lesson>`'),
   file: sourceFile
     .optional()

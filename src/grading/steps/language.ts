@@ -5,8 +5,17 @@
 import type { RecordedStep } from '../../domain/steps/recording.ts';
 import type { ProtocolEffect } from '../programs/protocol.ts';
 
-/** The limits of one snapshot. `entries` applies to each object, and `text` to each string. */
-export const snapshotLimits = { frames: 20, objects: 120, entries: 50, text: 200 };
+/** The limits of one snapshot. The guide shows these comments. */
+export const snapshotLimits = {
+  /** Functions on the stack. */
+  frames: 20,
+  /** Objects. */
+  objects: 120,
+  /** Entries of each collection. */
+  entries: 50,
+  /** Characters of each string. */
+  text: 200,
+};
 
 /**
  * The state at a step. `objects` has every object that it refers to, changed or not. An object keeps its reference

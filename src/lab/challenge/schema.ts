@@ -171,7 +171,7 @@ export const scenarioSchema = z.strictObject({
   private: z
     .boolean()
     .default(false)
-    .describe('in an assignment: only `grade` runs it, and the site never has it'),
+    .describe('in an assignment: it counts in grading, and the site never has it'),
   load: z.number().min(0.01).max(10_000).default(1).describe('a factor on the normal traffic'),
   seconds: seconds.describe('the length of the run; a scenario with `explore` needs none'),
   faults: z.array(faultSchema).default([]),

@@ -75,8 +75,8 @@ export interface Table<Row, Key extends keyof Row, Incremented = Row> {
 export type Database<Tables, TransactionTables> = Tables & {
   /**
    * Runs `work` as one serializable transaction of up to 500 reads and written rows: all its writes take effect, or none. If another
-   * request changes what it has read, `work` runs again, up to ten times. A transaction that writes to several shards
-   * needs two rounds to commit. In a transaction, `increment` returns nothing, so it never conflicts.
+   * request changes what it has read, `work` runs again, for at most ten attempts in all. A transaction that writes to several
+   * shards needs two rounds to commit. In a transaction, `increment` returns nothing, so it never conflicts.
    *
    * `work` never sees an inconsistent state: a read that would show one does not return, not even to a `catch` or a
    * `finally`, and `work` starts again. If `work` throws, nothing is written.

@@ -7,14 +7,21 @@ import { largestMachine } from './machines.ts';
 import { callsPerRequest } from './run-length.ts';
 import { trafficOf } from './traffic.ts';
 
-/** More components cannot be drawn legibly. The other limits bound the time and memory of a run. */
+/** The limits that bound the time and memory of a run. The guide shows these comments. */
 export const designLimits = {
+  /** Components. More cannot be drawn legibly. */
   components: 40,
+  /** Named operations. */
   operations: 24,
+  /** Machines. */
   machines: 250_000,
+  /** Keys. Operations with the same `dataset`, `keys` and `skew` count once. */
   keys: 20_000_000,
+  /** Calls for one request. */
   callsPerRequest: 1_000_000,
+  /** Values in its JSON. */
   values: 50_000,
+  /** Levels of its JSON. */
   depth: 12,
 } as const;
 

@@ -29,7 +29,15 @@ const columnList = z.array(nameSchema).max(4);
 export const columnTypes = ['string', 'number', 'boolean', 'json', 'string?', 'number?', 'boolean?'] as const;
 export type ColumnType = (typeof columnTypes)[number];
 
-export const tableLimits = { tables: 12, columns: 16, indexes: 4 } as const;
+/** The guide shows these comments. */
+export const tableLimits = {
+  /** Tables in a database. */
+  tables: 12,
+  /** Columns in a table. */
+  columns: 16,
+  /** Indexes on a table. */
+  indexes: 4,
+} as const;
 
 /** The primary key is the partition key followed by the sort key. An index is local to each shard. */
 export const tableSchema = z.strictObject({
