@@ -12,30 +12,53 @@ interface Layer {
  * browser-only code and Node-only code never import each other, except in pages, which build one for the other.
  */
 export const layers: Layer[] = [
+  // Style sheets, fonts and code themes.
   { name: 'styles', runs: 'both' },
+  // Schemas and pure functions: kata, lesson, report.
   { name: 'domain', runs: 'both' },
+  // `lockstep/kit`: stories, property tests, virtual time and disks, the cluster simulator.
   { name: 'kit', runs: 'both' },
+  // Designs, their discrete-event simulator, handlers and their stores, and the judge of challenges.
   { name: 'lab', runs: 'both' },
+  // Storage (the only code that uses IndexedDB and Web Storage), autosave, lazy loading and the clipboard.
   { name: 'browser', runs: 'browser' },
+  // `core/` (supervisor, reducer), `compile/`, `engine/` (Vitest's runner), `runtimes/`, `verdict/` (summaries).
   { name: 'grading', runs: 'both' },
+  // `lockstep/figures`: the parts of interactive figures.
   { name: 'figures', runs: 'browser' },
+  // What katas and challenges share: tabs, splitters, notices and the hand-in form.
   { name: 'client/ui', runs: 'browser' },
+  // Monaco, configured once for snippets and katas.
   { name: 'client/editor', runs: 'browser' },
+  // The stepper, for katas' tests and designs' handlers.
   { name: 'client/stepper', runs: 'browser' },
+  // Snippets, quizzes, search, reading marks and cards.
   { name: 'client/reader', runs: 'browser' },
+  // The service worker and the course download.
   { name: 'client/offline', runs: 'browser' },
+  // The progress page, and the marks on lists and tracks.
   { name: 'client/progress', runs: 'browser' },
+  // The lab's figures, its editor, and the pages of challenges and interviews.
   { name: 'client/lab', runs: 'browser' },
+  // The kata page.
   { name: 'client/kata', runs: 'browser' },
+  // The runner in a learner's folder: one bundled file, which avoids what a WebContainer's Node 18 lacks.
   { name: 'local', runs: 'node' },
+  // Reads and validates a course, draws diagrams, and bundles and seals suites.
   { name: 'loaders', runs: 'node' },
+  // Astro and Vite plugins.
   { name: 'integrations', runs: 'node' },
+  // Astro components, layouts and routes.
   { name: 'components', runs: 'pages' },
   { name: 'layouts', runs: 'pages' },
   { name: 'pages', runs: 'pages' },
+  // `kata check`, `kata mutate`, `challenge check` and `course check`.
   { name: 'checks', runs: 'node' },
+  // Grading a class.
   { name: 'classroom', runs: 'node' },
+  // The command line and its templates.
   { name: 'cli', runs: 'node' },
+  // Helpers for tests.
   { name: 'testing', runs: 'pages' },
 ];
 

@@ -46,6 +46,9 @@ mock-interviews:
   what-the-report-points-out: interview-reference#what-the-report-points-out
   how-estimates-are-marked: interview-reference#how-estimates-are-marked
   in-a-course-of-your-own: interview-reference#in-a-course-of-your-own
+node-protocol:
+  offer-a-kata-in-any-language: kata-reference#offer-a-kata-in-any-language
+  add-a-starter-in-python-or-go: kata-reference#add-a-starter-in-python-or-go
 performance:
   examining-a-failed-design: performance#designs
   simulators: performance#other-benchmarks
@@ -162,6 +165,7 @@ the-kit:
   traces-and-timelines: kit-api#traces-and-timelines
   one-node-alone-and-a-world-to-meddle-with: the-kit#testing-one-node-step-by-step
   what-it-costs-and-what-it-cannot-do: the-kit#cost-and-limits
+  deprecated-names: figure-reference#deprecated-names
 
 python:
   declarations: kata-files#python
@@ -173,7 +177,7 @@ python:
   stepping-and-copying: python-reference#stepping-and-copying
   texts: python-reference#texts
   the-editor: python-reference#the-editor
-  what-kata-check-proves: python-reference#what-kata-check-proves
+  what-kata-check-proves: kata-reference#what-check-verifies
   limits: python-reference#limits
 
 challenges:
@@ -191,7 +195,7 @@ challenges-with-handlers:
 
 searching-for-faults:
   the-faults: search-reference#the-faults
-  awkward-data: search-reference#awkward-data
+  awkward-data: search-reference#story-patterns
   story-patterns: search-reference#story-patterns
   limits: search-reference#limits
 
