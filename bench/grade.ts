@@ -9,6 +9,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { performance } from 'node:perf_hooks';
+import { stripVTControlCharacters } from 'node:util';
 import { gradeClass } from '../src/classroom/grade-class.ts';
 import { createKataGrader } from '../src/classroom/graders/kata-grader.ts';
 import { forEachLimit } from '../src/domain/for-each-limit.ts';
@@ -101,13 +102,22 @@ async function gradeAll(kata: LoadedKata, folder: string, onRow: (row: Verdict) 
 
 /** Runs the hidden suites on each submission, as a kata author would. */
 function runVitest(folder: string, sample: readonly SyntheticSubmission[]): Promise<void> {
-  const run = ({ name }: SyntheticSubmission): Promise<void> =>
-    new Promise((resolve) => {
-      const env = { ...process.env, KATA_TARGET: relative(join(katasDir, slug), join(folder, name)) };
-      const args = ['run', '--project', 'katas', `katas/${slug}/hidden`];
-      execFile('vitest', args, { cwd: root, env }, () => resolve()); // A failing test is not an error here.
+  return forEachLimit(sample, concurrency, async ({ name }) => {
+    const output = await runSuites(join(folder, name));
+    // A Vitest that does not start would look fast.
+    if (!/^ +Tests +\d+ (passed|failed)/m.test(output)) throw new Error(`Vitest ran no tests:\n${output}`);
+  });
+}
+
+/** Resolves to Vitest's output, whether or not the tests pass. */
+function runSuites(submission: string): Promise<string> {
+  const env = { ...process.env, KATA_TARGET: relative(join(katasDir, slug), submission) };
+  const args = ['run', '--project', 'suites', `katas/${slug}/hidden`];
+  return new Promise((resolve) => {
+    execFile('vitest', args, { cwd: root, env, maxBuffer: Infinity }, (_error, out, err) => {
+      resolve(stripVTControlCharacters(out + err));
     });
-  return forEachLimit(sample, concurrency, run);
+  });
 }
 
 /** Grades each submission in isolation, and counts the verdicts that differ from those in the class run. */
