@@ -95,6 +95,13 @@ async function copyShared(dir: string): Promise<void> {
   }
 }
 
+/** The commands that serve the course in `folder`, one on each indented line. */
+function serveCommands(folder: string): string {
+  const quoted = /\s/.test(folder) ? `"${folder}"` : folder;
+  const enter = folder === '.' ? [] : [`cd ${quoted}`];
+  return [...enter, 'npm install', 'npm run dev'].join('\n  ');
+}
+
 const nextSteps = (
   folder: string,
 ): string => `${folder}: created a course with two lessons and a kata. To make it your own, edit:
@@ -105,9 +112,7 @@ const nextSteps = (
 
 To serve it and see your edits live:
 
-  cd ${/\s/.test(folder) ? `"${folder}"` : folder}
-  npm install
-  npm run dev
+  ${serveCommands(folder)}
 
 After that, commit the whole folder. Anyone can then install a clone of it with \`npm ci\`.
 To include Lockstep’s own lessons and exercises, run \`npm run course -- add <name>\`.
