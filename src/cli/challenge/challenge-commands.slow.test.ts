@@ -139,8 +139,10 @@ describe('with handlers', () => {
       'bob/likes.json': JSON.stringify(racy),
       'cy/likes.json': JSON.stringify({ parts: challenge.start, handlers: good?.handlers }),
     });
-    const { output } = await lockstep('grade', 'likers', '--partial', '--json', '--out', 'likes-out');
-    const rows = output
+    const args = ['--course', course, 'grade', 'likers', '--partial', '--json', '--out', 'likes-out'];
+    const { out, err } = await runLockstep(args, { cwd: course });
+    expect(err).toContain('will differ from those on its page');
+    const rows = out
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as GradeRow);
