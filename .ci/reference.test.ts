@@ -64,8 +64,8 @@ test('a limit has its value and its comment, and one without a comment is an err
 };`;
   const limits = { fileBytes: 2_097_152, files: 50_000 };
   expect(formatLimits(limits, source).split('\n').slice(2)).toEqual([
-    '| One file. | 2 MiB |',
-    '| Files in a zip. | 50,000 |',
+    '| 2 MiB | One file. |',
+    '| 50,000 | Files in a zip. |',
   ]);
   expect(() => formatLimits({ ...limits, depth: 3 }, source)).toThrow('`depth` needs a comment');
 });

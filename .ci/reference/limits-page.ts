@@ -55,9 +55,9 @@ export function formatLimits(limits: Limits, source: string): string {
   const rows = Object.entries(limits).map(([name, value]) => {
     const comment = comments.get(name);
     if (!comment) throw new Error(`The limit \`${name}\` needs a comment that says what it limits.`);
-    return `| ${comment.replaceAll('\n', ' ')} | ${formatLimit(name, value)} |`;
+    return `| ${formatLimit(name, value)} | ${comment.replaceAll('\n', ' ')} |`;
   });
-  return ['| what | at most |', '| --- | --- |', ...rows].join('\n');
+  return ['| at most | what |', '| --- | --- |', ...rows].join('\n');
 }
 
 export function limitsPage(root: string): ReferencePage {
