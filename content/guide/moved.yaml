@@ -50,6 +50,7 @@ node-protocol:
   offer-a-kata-in-any-language: kata-reference#offer-a-kata-in-any-language
   add-a-starter-in-python-or-go: kata-reference#add-a-starter-in-python-or-go
 performance:
+  checking-a-course: performance#install-build-and-test
   examining-a-failed-design: performance#designs
   simulators: performance#other-benchmarks
 publishing:
