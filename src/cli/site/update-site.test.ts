@@ -97,7 +97,10 @@ it('builds after a file is renamed', async () => {
   expect(await countBuilds()).toBe(1);
 });
 
-it('follows symbolic links, also in a circle', async () => {
+// Wine, on which the platform `windows` runs, has no junctions.
+const isUnderWine = process.env['LOCKSTEP_PLATFORM'] === 'windows';
+
+it.skipIf(isUnderWine)('follows symbolic links, also in a circle', async () => {
   write('shared/b.mdx', 'old');
   fs.symlinkSync(at('shared'), at('content/shared'), 'junction');
   fs.symlinkSync(at('content'), at('shared/back'), 'junction');
