@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { inputLimits } from '../../src/domain/input/limits.ts';
+import { inputLimits, mib } from '../../src/domain/input/limits.ts';
 import { snapshotLimits } from '../../src/grading/steps/language.ts';
 import { designLimits } from '../../src/lab/model/design-limits.ts';
 import { tableLimits } from '../../src/lab/model/tables.ts';
@@ -22,7 +22,7 @@ interface Section {
 const sections: Section[] = [
   {
     heading: 'Input',
-    text: 'These apply to `grade` and to imports on the site. [Input limits](grading-a-class.md#input-limits) says what happens past one.',
+    text: 'These apply to `grade` and to imports on the site. [Input limits](grading-a-class.md#input-limits) says what happens when a limit is exceeded.',
     limits: inputLimits,
     file: 'src/domain/input/limits.ts',
   },
@@ -30,8 +30,6 @@ const sections: Section[] = [
   { heading: 'Tables of a design', limits: tableLimits, file: 'src/lab/model/tables.ts' },
   { heading: 'One step in the stepper', limits: snapshotLimits, file: 'src/grading/steps/language.ts' },
 ];
-
-const mib = 1_048_576;
 
 function formatLimit(name: string, value: number): string {
   if (name.endsWith('Bytes')) return `${value / mib} MiB`;

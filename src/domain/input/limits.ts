@@ -1,7 +1,7 @@
 import { folderLimits } from '../kata/folder.ts';
 import { plural } from '../text.ts';
 
-const mib = 1_048_576;
+export const mib = 1_048_576;
 
 /** The limits on what a learner imports or hands in, and on an instructor's tables. The guide shows these comments. */
 export const inputLimits = {
@@ -19,7 +19,7 @@ export const inputLimits = {
   entries: 50_000,
   /** Levels of those folders. */
   folderDepth: 16,
-  /** In `grade`: files in the zip of a class. A malicious zip can list millions, so a larger one is not graded. */
+  /** In `grade`: files in the zip of a class. A zip with more files is rejected, because a malicious one can list millions. */
   filesInClassZip: 200_000,
   /** In `grade`: zips from one student. */
   zips: 100,
