@@ -5,6 +5,7 @@ ledger-rows:
   limit db.accounts.query to 20 in balances: A seller has four accounts.
   do not await db.transaction in balances: The old snapshot is still valid, and the next read advances it.
   swallow db.transaction in balances: The old snapshot is still valid, and the next read advances it.
+  split db.transaction in balances: The rows of the one `put` share a shard, and the simulator writes such rows together.
   expire db.payments.insert after a day in pay: A webhook replaces the row and its TTL within a few hours.
   limit tx.withdrawals.query to 1000 in refund: A seller has at most 200 refunds.
   limit db.withdrawals.query to 1000 in statement: A seller has at most 200 refunds.

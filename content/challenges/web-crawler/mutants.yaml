@@ -10,6 +10,7 @@ urls-and-hosts:
   swallow db.hosts.update in readRules: The host is due again when its lease expires.
   do not await context.db.transaction in crawl: The commit arrives within the host’s delay. If it fails, the URL stays due.
   swallow context.db.transaction in crawl: The URL stays due, and is fetched again at the host’s next turn.
+  split context.db.transaction in crawl: A failure leaves one page uncounted, and `page-budget` allows ten more than the design’s 20.
   do not await db.transaction in release: The host is due again when its lease expires.
   swallow db.transaction in release: The host is due again when its lease expires.
   take 0 for no next.dueAt in release: No due time is 0.

@@ -65,6 +65,16 @@ export function isInTransaction(call: ts.CallExpression, source: HandlerSource):
   return incremented?.flags === ts.TypeFlags.Void;
 }
 
+/** The statements of a transaction become separate calls. */
+export function splitTransactions(source: HandlerSource): Mutation[] {
+  return [...source.calls.keys()].flatMap((transaction) => {
+    const callee = transaction.expression;
+    if (!ts.isPropertyAccessExpression(callee) || callee.name.text !== 'transaction') return [];
+    const edits = [replace(callee, `Promise.resolve(${oneLine(callee.expression)}).then`)];
+    return { what: `split ${nameOf(transaction, source)}`, node: transaction, edits };
+  });
+}
+
 export function moveReads(source: HandlerSource): Mutation[] {
   return [...source.calls.keys()].flatMap((transaction) => {
     const callee = transaction.expression;

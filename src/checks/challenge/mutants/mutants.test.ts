@@ -51,6 +51,7 @@ describe('swallowing an error', () => {
     expect(Object.keys(changesOf('', body))).toEqual([
       'do not await db.transaction in run',
       'swallow db.transaction in run',
+      'split db.transaction in run',
     ]);
   });
 });

@@ -1,7 +1,7 @@
 /** The mutants of a reference's handlers. This module loads the TypeScript compiler, so import it on demand. */
 import { handlerTypes } from '../../../lab/challenge/handler-types.ts';
 import type { Challenge, NamedDesign } from '../../../lab/challenge/schema.ts';
-import { dropAwaits, moveReads, swallowErrors } from './call-operators.ts';
+import { dropAwaits, moveReads, splitTransactions, swallowErrors } from './call-operators.ts';
 import { rejectZeros, takeZeroForAbsent, weakenKeys, widenQueries } from './data-operators.ts';
 import { dropFirstConditions, overwriteRows, splitInserts } from './first-write-operators.ts';
 import { boundLoops, dropGuards, returnForContinue } from './flow-operators.ts';
@@ -58,6 +58,7 @@ const warningOperators: Operator[] = [
   splitInserts,
   overwriteRows,
   dropFirstConditions,
+  splitTransactions,
 ];
 
 export const mutantsOf = (challenge: Challenge, { parts, handlers = '' }: NamedDesign): Mutant[] =>

@@ -23,6 +23,11 @@ it.each([
   ['drop column max', 'const max = 1; await db.rows.query({ max, id });', 'query({ id })'],
   ['put for', `await ${insert}; await db.rows.update({ id }, {});`, 'db.rows.put({ id, max: 1 })'],
   ['drop option ifAbsent', `await cache.set('a', 1, id ? { ifEquals: id } : { ifAbsent: true });`, ': {  }'],
+  [
+    'split db.transaction',
+    'await db.transaction((tx) => tx.rows.get({ id }));',
+    'Promise.resolve(db).then((tx)',
+  ],
 ])('has the mutant “%s” of %s', (prefix, body, change) => {
   expect(mutantsOf(prefix, body)).toMatchObject([{ diff: expect.stringContaining(change), onlyWarns: true }]);
 });
