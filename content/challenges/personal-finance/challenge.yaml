@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 65
 concepts: [data modelling, idempotency, task queues, materialised views, partitioning]
 lessons: [designs/money, messaging/at-least-once]
-version: 3
+version: 4
 
 budget: 5600
 bestCost: 2650

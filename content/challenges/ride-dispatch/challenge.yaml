@@ -4,7 +4,7 @@ difficulty: hard
 minutes: 110
 concepts: [geospatial indexes, soft state, unique constraints, conditional writes, timeouts]
 lessons: [designs/dispatch]
-version: 2
+version: 3
 
 budget: 1500
 bestCost: 466

@@ -88,6 +88,18 @@ first-end-frees-any-lease:
     - { replace: ', { if: { ride } }', with: '' }
     - { replace: 'if (driver)', with: 'if (driver && !row.hasEnded)' }
 
+free-then-end:
+  belief: The app repeats a failed `end`, so freeing the driver and ending the ride can be two writes.
+  scenario: every-fault
+  rule: moves-on
+  from: driver-leases
+  handlers:
+    - replace: "db.transaction(async (tx) => {\n      const row"
+      with: "Promise.resolve(db).then(async (tx) => {\n      const row"
+    - replace: 'put({ ...row, dueAt: null, hasEnded: true })'
+      with: 'update({ rider, ride }, { dueAt: null, hasEnded: true })'
+    - { replace: if (row.asked.at(-1), with: if (row.hasEnded || row.asked.at(-1) }
+
 first-page-of-rides:
   belief: The rides that one sweep leaves out get their turn in the next.
   scenario: every-fault

@@ -16,6 +16,7 @@ import {
 } from '../engine/core/request.ts';
 import type { Simulation } from '../engine/core/simulation.ts';
 import type { CallState, ComponentState, Instance, Request } from '../engine/core/state.ts';
+import { earliestDeadline } from '../engine/core/timeouts.ts';
 import type { MetricsRecorder } from '../engine/metrics/recorder.ts';
 import { activities, downstream, CallTrace } from '../engine/metrics/trace.ts';
 import { spend, takeTrace } from '../engine/metrics/tracing.ts';
@@ -246,7 +247,15 @@ export class HandlerDispatcher extends Dispatcher implements Network {
   #invoke(request: Request, task: HandlerTask): void {
     const { component, instance, operation } = request;
     const timing = this.waits.startHandler(instance, component.isQueue ? undefined : task.causes[0]);
-    const origin: Origin = { component, instance, operation: operation.index, request: request.id, timing };
+    const timeLeftMs = earliestDeadline(request) - this.#sim.events.now;
+    const origin: Origin = {
+      component,
+      instance,
+      operation: operation.index,
+      request: request.id,
+      timing,
+      timeLeftMs,
+    };
     const willCrash = component.unreliable && component.rng.chance(instance?.errorRate ?? 0);
     request.state = awaitingResponses;
     request.pendingCalls = 0;

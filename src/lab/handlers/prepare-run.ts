@@ -43,10 +43,10 @@ export function prepareRun(recipe: RunRecipe, code: Code, chooseFault?: FaultCho
   const { history, program } = recipe;
   if (!program?.explore) return { run: new HandlerRun(recipe, code, new WorkMeter(maxScenarioSlices)) };
   if (!history) throw new Error('A run of a search needs its history.');
-  const { story, order, faults } = history;
+  const { story, faults } = history;
   const recorded = new Map(faults.map(({ call, fault }) => [call, fault]));
   const plan = chooseFault ? { get: () => chooseFault(injector) } : recorded;
-  const injector: Injector = new Injector(plan, program.explore.pauseMs, order);
+  const injector: Injector = new Injector(plan, program.explore.pauseMs, history);
   const run = new HandlerRun(withOneKey(recipe), code, new WorkMeter(maxSearchSlices), { story, injector });
   return { run, injector };
 }

@@ -33,7 +33,7 @@ export interface HandlerAttempt {
   ending: { at: number; output: unknown } | undefined;
   role: 'service' | 'worker' | 'job';
   /** The same object for all runs that share their variables. */
-  process: { readonly name: string };
+  process: { readonly name: string; readonly isAlive: boolean };
   startedAt: number;
   /** The last call that this handler had made in this process before. */
   previousCall: TrailStep | undefined;
@@ -152,6 +152,12 @@ export class Trail {
     this.name = name;
     this.sentAt = at;
     this.isJob = isJob;
+  }
+
+  get isStillRunning(): boolean {
+    return this.attempts.some(
+      ({ role, ending, process }) => role === 'service' && !ending && process.isAlive,
+    );
   }
 
   add(step: TrailStep): void {

@@ -3,7 +3,12 @@ import type { Random } from '../../kit/random.ts';
 import type { MediaFile } from './handler-api.ts';
 
 /** A request as its client saw it, with all its attempts. Times are like `Date.now()` in a handler. */
-export type Exchange<Output = unknown> = { readonly sentAt: number; readonly answeredAt: number } & (
+export type Exchange<Output = unknown> = {
+  readonly sentAt: number;
+  readonly answeredAt: number;
+  /** Whether a service is still running an attempt that has timed out, which can take effect even after a retry has succeeded. */
+  readonly isStillRunning?: boolean;
+} & (
   | { readonly ok: true; readonly output: Output }
   /** The request failed or timed out. It may still have taken effect, or take effect later. */
   | { readonly ok: false; readonly output?: undefined }

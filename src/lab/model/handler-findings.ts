@@ -119,6 +119,8 @@ export interface RecordedHistory {
   order: RaceOrder;
   /** `call` is the index of a call in this history. The earliest comes first. */
   faults: { call: number; fault: FaultKind }[];
+  /** The length of its fault `pause`, if the scenario's `pauseMs` made the request time out. */
+  shortPauseMs?: number | undefined;
 }
 
 /** One fault at one call of a story, and what follows from it. */

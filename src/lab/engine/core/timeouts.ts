@@ -3,6 +3,12 @@ import type { Request, TimeoutList } from './state.ts';
 const nextDeadline = ({ first, ms }: TimeoutList): number =>
   first === undefined ? Infinity : first.arrivedAt + ms;
 
+/** When the first of the callers that wait for a request times out. It is infinite if none waits. */
+export function earliestDeadline({ parent, call, arrivedAt }: Request): number {
+  if (parent === undefined || call === undefined) return Infinity;
+  return Math.min(arrivedAt + call.timeoutList.ms, earliestDeadline(parent));
+}
+
 /** The timeouts of all pending calls, in one list per duration. */
 export class Timeouts {
   /** A lower bound on the next deadline: cancelling a timeout does not update it. */

@@ -3,12 +3,11 @@ import type { RaceOrder, RecordedHistory } from '../../model/handler-findings.ts
 import type { Invocation } from '../invocation.ts';
 import type { FaultKind } from '../workload.ts';
 import { faultKinds, faultRules, secondFaults } from './faults.ts';
-import type { InjectionPlan, SentCall } from './injector.ts';
+import type { HistoryTiming, InjectionPlan, SentCall } from './injector.ts';
 
 /** A history that has not been tried yet. */
-export interface Candidate {
+export interface Candidate extends HistoryTiming {
   story: string;
-  order: RaceOrder;
   plan: InjectionPlan;
   /** How many calls the story makes without this fault. */
   length: number;
@@ -32,8 +31,9 @@ export function withoutFaults(story: string, order: RaceOrder = 'written'): Cand
   return { story, order, plan: new Map(), length: 0, repetition: 0 };
 }
 
-export function historyOf({ story, order, plan }: Candidate): RecordedHistory {
-  return { story, order, faults: [...plan].map(([call, fault]) => ({ call, fault })) };
+export function historyOf({ story, order, plan, shortPauseMs }: Candidate): RecordedHistory {
+  const faults = [...plan].map(([call, fault]) => ({ call, fault }));
+  return { story, order, faults, ...(shortPauseMs !== undefined && { shortPauseMs }) };
 }
 
 /** Every fault at every call of a history without faults. */
@@ -71,6 +71,30 @@ export function withOvertakenRetry(parent: Candidate, calls: readonly SentCall[]
   const { step: lost } = calls[index] as SentCall;
   const next = calls.slice(index + 1).find(({ step }) => step !== lost && step.causes[0] === lost.causes[0]);
   return next?.isBeforeRival ? extend(parent, [next], ['pause']) : [];
+}
+
+/** How much of a request's spare time a shorter pause takes. The rest allows for service times that vary. */
+const spareTimeShare = 0.9;
+
+/**
+ * If a pause has made its request time out, repeats the history with one that lets the request finish in time. A timeout
+ * can hide a race: nobody sees the wrong response, and the retry may repair the data.
+ */
+export function withShorterPause(
+  parent: Candidate,
+  calls: readonly SentCall[],
+  pauseMs: number,
+): Candidate[] {
+  const [index, fault] = [...parent.plan].at(-1) ?? [];
+  if (index === undefined || fault !== 'pause') return [];
+  const { attempt, origin } = (calls[index] as SentCall).invocation;
+  if (!attempt.ending) return [];
+  const deadline = attempt.startedAt + (origin.timeLeftMs ?? Infinity);
+  const lateMs = attempt.ending.at - deadline;
+  if (lateMs < 0) return [];
+  const spareMs = (parent.shortPauseMs ?? pauseMs) - lateMs;
+  const shortPauseMs = Math.floor(spareTimeShare * spareMs);
+  return shortPauseMs > 0 ? [{ ...parent, shortPauseMs }] : [];
 }
 
 function extend(parent: Candidate, calls: readonly SentCall[], faults: readonly FaultKind[]): Candidate[] {

@@ -2,7 +2,7 @@
 import { encodeFailure } from '../../engine/core/failure.ts';
 import type { ComponentState } from '../../engine/core/state.ts';
 import { formatDuration } from '../../model/format.ts';
-import type { RaceOrder } from '../../model/handler-findings.ts';
+import type { RaceOrder, RecordedHistory } from '../../model/handler-findings.ts';
 import type { FaultInjector, InjectedFault, Invocation } from '../invocation.ts';
 import { nextHop } from '../routes.ts';
 import type { CacheNodes } from '../stores/cache-nodes.ts';
@@ -13,6 +13,9 @@ import type { CallFacts } from './faults.ts';
 
 /** By the index of a call. Runs are deterministic, so two histories are the same up to their first different fault. */
 export type InjectionPlan = ReadonlyMap<number, FaultKind>;
+
+/** What a history decides besides its faults. */
+export type HistoryTiming = Pick<RecordedHistory, 'order' | 'shortPauseMs'>;
 
 type RaceStep = () => Promise<unknown>;
 
@@ -47,14 +50,20 @@ export class Injector implements FaultInjector {
   readonly otherOrders = new Set<RaceOrder>();
   readonly pauseMs: number;
   readonly #order: RaceOrder;
+  readonly #shortPauseMs: number | undefined;
   readonly #plan: Pick<InjectionPlan, 'get'>;
   readonly #pause: string;
   #isArmed = false;
   #outage: { of: ComponentState; until: number } | undefined;
   #startRival: (() => void) | undefined;
 
-  constructor(plan: Pick<InjectionPlan, 'get'>, pauseMs: number, order: RaceOrder = 'written') {
-    this.#order = order;
+  constructor(
+    plan: Pick<InjectionPlan, 'get'>,
+    pauseMs: number,
+    timing: HistoryTiming = { order: 'written' },
+  ) {
+    this.#order = timing.order;
+    this.#shortPauseMs = timing.shortPauseMs;
     this.#plan = plan;
     this.pauseMs = pauseMs;
     this.#pause = formatDuration(pauseMs);
@@ -157,8 +166,9 @@ export class Injector implements FaultInjector {
       });
     },
     pause: (call) => {
-      this.#tell(call, `is held up for ${this.#pause} before \`${call.step.call}\``);
-      this.#holdUp(call, () => call.send(call.answer));
+      const ms = this.#shortPauseMs ?? this.pauseMs;
+      this.#tell(call, `is held up for ${formatDuration(ms)} before \`${call.step.call}\``);
+      this.#holdUp(call, () => call.send(call.answer), ms);
     },
     'late-write': (call) => {
       const { invocation, step } = call;
@@ -227,8 +237,8 @@ export class Injector implements FaultInjector {
   }
 
   /** Meanwhile, the second request of the race runs. */
-  #holdUp({ invocation: { run } }: Intercepted, resume: () => void): void {
-    run.network.setTimer(this.pauseMs, resume);
+  #holdUp({ invocation: { run } }: Intercepted, resume: () => void, ms = this.pauseMs): void {
+    run.network.setTimer(ms, resume);
     this.#startRival?.();
   }
 

@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from '../handler-api.ts';
+import type { Code } from '../handler-run.ts';
 import {
+  configOf,
+  resultOf,
   run,
   type TestHandler,
   type TestHandlers,
   type Setup,
   type TestWorkload,
 } from '../handlers-fixture.ts';
+import { prepareRun } from '../prepare-run.ts';
 import { formatStory } from '../story/story-text.ts';
 import type { FaultKind, Story } from '../workload.ts';
 import { faultKinds } from './faults.ts';
@@ -271,6 +275,98 @@ describe('the order of a race', () => {
   });
 });
 
+describe('a pause that makes its request time out', () => {
+  /** Two users claim one row, and only one of them may be told that they have it. */
+  const claiming: TestWorkload = (world) => {
+    const claims: Stored[] = [];
+    const claim = (user: number) => async () => claims.push(await world.call('write', user));
+    async function audit(): Promise<void> {
+      const granted = claims.filter(({ output }) => output === true);
+      if (granted.length > 1) world.fail('one-owner', 'Both have it.', granted);
+    }
+    const play = () => world.race(claim(1), claim(2));
+    return { arrivals: {}, stories: { Claim: { play, faults: ['pause'] } }, audit };
+  };
+  const checkThenPut: TestHandler = async (user, { db }) => {
+    if (await db.counts.get({ id: 1 })) return false;
+    await db.counts.put({ id: 1, n: user });
+    return true;
+  };
+  const insert: TestHandler = (user, { db }) => db.counts.insert({ id: 1, n: user });
+  const behindBalancer = (timeoutMs: number) => ({
+    users: { calls: [{ to: 'balancer' }] },
+    balancer: { calls: [{ to: 'api', timeoutMs }] },
+    api: { instances: 2, calls: [{ to: 'db' }] },
+  });
+
+  test.each([
+    ['at the client', {}, 1_000, 900],
+    ['at a balancer', behindBalancer(50), 500, 41],
+    ['at the client, in front of a patient balancer', behindBalancer(9_000), 3_000, 900],
+  ])('%s is shortened, so that the timeout hides no race', async (_, parts, pauseMs, shownMs) => {
+    const setup = { workload: claiming, parts, explore: { pauseMs } };
+    const { broken, text } = await search({ write: checkThenPut }, setup);
+    expect(broken).toEqual(['one-owner']);
+    expect(text).toContain(`held up for ${shownMs} ms`);
+  });
+
+  test('leaves time for the rest of a slow handler', async () => {
+    const handlers: Setup['handlers'] = ({ setTimeout }) => ({
+      async write(user, context) {
+        const isGranted = await checkThenPut(user, context);
+        await new Promise((resolve) => setTimeout(resolve, 800));
+        return isGranted;
+      },
+    });
+    expect((await search(handlers, { workload: claiming })).broken).toEqual(['one-owner']);
+  });
+
+  test('costs a sound design one more history', async () => {
+    const searchWith = (pauseMs: number) =>
+      search({ write: insert }, { workload: claiming, explore: { pauseMs } });
+    expect(await searchWith(500)).toMatchObject({ met: true, histories: 3 });
+    expect(await searchWith(1_000)).toMatchObject({ met: true, histories: 5 });
+  });
+
+  test('is not shortened if the request would time out anyway', async () => {
+    const handlers: Setup['handlers'] = ({ setTimeout }) => ({
+      async write(user, context) {
+        await insert(user, context);
+        await new Promise((resolve) => setTimeout(resolve, 1_100));
+      },
+    });
+    expect(await search(handlers, { workload: claiming, tries: 1 })).toMatchObject({ histories: 3 });
+  });
+
+  test('tells the workload that the first attempt is still running when the retry has succeeded', async () => {
+    const seen: unknown[] = [];
+    const workload: TestWorkload = (world) => {
+      async function write(): Promise<void> {
+        const { ok, isStillRunning } = await world.call('write', 1);
+        seen.push({ ok, isStillRunning });
+      }
+      return { arrivals: {}, stories: { Write: { play: () => world.race(write), faults: ['pause'] } } };
+    };
+    await search({ write: insert }, { workload, parts: behindBalancer(50) });
+    // The histories have no pause, the full one and a shorter one.
+    expect(seen).toEqual([false, true, false].map((isStillRunning) => ({ ok: true, isStillRunning })));
+  });
+
+  test('is as short again when its history is repeated', async () => {
+    const setup = {
+      parts: { db: { tables } },
+      handlers: () => ({ write: checkThenPut }),
+      workload: claiming,
+      explore: { pauseMs: 1_000 },
+    };
+    const { handlers: findings } = await run(setup);
+    const recipe = { ...configOf(setup), history: findings.search?.history };
+    const { run: repeated } = prepareRun(recipe, setup as Code);
+    await resultOf(repeated.play());
+    expect(repeated.brokenInvariants).toEqual(['one-owner']);
+  });
+});
+
 test('a late write can undo a later one, but a late commit cannot', async () => {
   const workload: TestWorkload = (world) => ({
     arrivals: {},
@@ -291,15 +387,17 @@ test('a late write can undo a later one, but a late commit cannot', async () => 
   expect((await search({ write: inTransaction }, { workload })).broken).toEqual([]);
 });
 
+/** Loses a write only if both the database and the queue fail. */
+const writeOrPublish: TestHandler = async (request, context) => {
+  try {
+    await once(request, context);
+  } catch {
+    await context.queue.publish(request).catch(() => undefined);
+  }
+};
+
 test('a second fault follows at a call that only recovery makes', async () => {
-  const write: TestHandler = async (request, context) => {
-    try {
-      await once(request, context);
-    } catch {
-      await context.queue.publish(request).catch(() => undefined);
-    }
-  };
-  const { broken, story } = await search({ write, queue: consume }, { parts: withQueue });
+  const { broken, story } = await search({ write: writeOrPublish, queue: consume }, { parts: withQueue });
   expect(broken).toEqual(['lost']);
   expect(story?.steps.filter(({ isFault }) => isFault)).toHaveLength(2);
 });
@@ -322,7 +420,7 @@ test('of two stories that fail, the shorter is shown, wherever it is listed', as
   expect((await search({ write: increment }, { workload })).failedIn).toBe('Short');
 });
 
-test('a design with very many calls gets a bounded search, which tries every line first', async () => {
+test('a design with very many calls gets a bounded search, which still tries every line, and second faults', async () => {
   // Large values count as much work, but take little real time.
   const talk = async ({ cache }: Stored): Promise<void> => {
     await cache.set('large', 'x'.repeat(900_000));
@@ -336,6 +434,8 @@ test('a design with very many calls gets a bounded search, which tries every lin
   expect(sound.met).toBe(true);
   expect(sound.skipped).toBeGreaterThan(0);
   expect((await search(after(increment), { parts })).broken).toEqual(['twice']);
+  const recovering = { ...after(writeOrPublish), queue: consume };
+  expect((await search(recovering, { parts: { ...parts, ...withQueue } })).broken).toEqual(['lost']);
 });
 
 test('a story with a lot of data takes no histories from the others', async () => {

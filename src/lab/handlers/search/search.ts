@@ -11,6 +11,7 @@ import {
   withoutFaults,
   withOvertakenRetry,
   withSecondFault,
+  withShorterPause,
   type Candidate,
 } from './candidates.ts';
 import { faultKinds } from './faults.ts';
@@ -49,15 +50,21 @@ export async function* search(
   let pending = titles.map((story) => withoutFaults(story));
   let failed: Candidate | undefined;
   let histories = 0;
+  /** How many histories were left out because their round had used its budget. */
+  let overBudget = 0;
   let progress = 0;
 
   for (let candidate = pending[0]; candidate; candidate = pending[0]) {
     const { story, order, plan } = candidate;
     const roundStart = (roundStarts[plan.size] ??= meter.slices);
     const budgetUsed = (meter.slices - roundStart) / (roundBudgets[plan.size] as number);
-    if (plan.size > 0 && (budgetUsed >= 1 || meter.slices >= lastStartSlice)) break;
+    if (plan.size > 0 && meter.slices >= lastStartSlice) break;
     pending.shift();
-    const injector = new Injector(plan, pauseMs, order);
+    if (budgetUsed >= 1) {
+      overBudget += 1;
+      continue;
+    }
+    const injector = new Injector(plan, pauseMs, candidate);
     const run = prepare(story, injector);
     meter.work += workPerHistory;
     const done = plan.size > 0 ? histories / (histories + pending.length + 1) : 0;
@@ -72,6 +79,8 @@ export async function* search(
       // Such a run needs the verdict, but not the shortest history.
       if (config.exact?.stopOnMiss) break;
       pending = pending.filter((other) => isShorter(other, current));
+    } else {
+      pending.unshift(...withShorterPause(candidate, injector.calls, pauseMs));
     }
     if (failed || plan.size > 1 || order === 'simultaneous') continue;
     if (plan.size === 0 && order === 'written' && run.allowsAnyOrder)
@@ -88,7 +97,7 @@ export async function* search(
     if (wanted.length > 0) pending = [...pending, ...wanted].sort(compareCandidates);
   }
 
-  const skipped = failed ? 0 : pending.length;
+  const skipped = failed ? 0 : overBudget + pending.length;
   const failure = failed && { failedIn: failed.story, history: historyOf(failed) };
   return shown.searchResult({ stories: titles.length, histories, skipped, ...failure });
 }
