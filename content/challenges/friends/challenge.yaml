@@ -4,7 +4,7 @@ difficulty: easy
 minutes: 25
 concepts: [data modelling, partition keys, secondary indexes, dual writes, transactions]
 lessons: [designs/social-graph]
-version: 2
+version: 3
 
 budget: 1800
 bestCost: 552

@@ -150,3 +150,12 @@ ids-in-32-bits:
   from: derived-lists
   handlers:
     - { replace: 'friends.sort((a, b) => a - b)', with: '[...Uint32Array.from(friends).sort()]' }
+
+outbox-after-the-change:
+  belief: A change that never reaches the outbox is missing from both lists, so they still agree.
+  scenario: every-fault
+  rule: mutual
+  from: derived-lists
+  handlers:
+    - replace: "db.transaction(async (tx) => {\n    if (areFriends)"
+      with: "Promise.resolve(db).then(async (tx) => {\n    if (areFriends)"

@@ -4,7 +4,7 @@ import { judge } from '../../../src/lab/challenge/judge.ts';
 import type { Challenge, Reference } from '../../../src/lab/challenge/schema.ts';
 import { componentSchemas } from '../../../src/lab/model/components.ts';
 import { sum } from '../../../src/domain/sum.ts';
-import { loadChallenges } from '../../../src/loaders/challenges/challenges.ts';
+import { loadChallenge, loadChallenges } from '../../../src/loaders/challenges/challenges.ts';
 
 const pool = openSimulationPool();
 afterAll(() => pool.close());
@@ -36,3 +36,20 @@ for (const { challenge, scenarios, references, brief } of await loadChallenges()
     expect(deviation, `the brief's deviation from ${measured} requests per second`).toBeLessThan(0.1);
   });
 }
+
+it(
+  'passes a sound design of friends whose load balancer times out during a pause',
+  { timeout: 600_000 },
+  async () => {
+    const { challenge, scenarios, references } = await loadChallenge('friends');
+    const { parts, handlers } = references[0] as Reference;
+    const withBalancer = {
+      ...parts,
+      users: { calls: [{ to: 'balancer' }] },
+      balancer: { calls: [{ to: 'api', timeoutMs: 400 }] },
+    };
+    const verdict = await judge(challenge, scenarios, withBalancer, pool.simulate, { handlers });
+    const search = verdict.scenarios.find(({ id }) => id === 'every-fault');
+    expect(search).toMatchObject({ state: 'passed', missed: [] });
+  },
+);

@@ -3,6 +3,9 @@ import { trickle, type Story, type World } from 'lockstep/lab';
 import type { Api } from '../api.ts';
 import type { Users } from './users.ts';
 
+/** The times between two requests, in steps of one call to the database. */
+const shortDelaysMs = [0, 15, 30, 45, 60, 75, 90];
+
 export function raceStories(world: World<Api>, users: Users): Record<string, Story> {
   const { staleMs, befriend, unfriend, readList } = users;
 
@@ -40,6 +43,17 @@ export function raceStories(world: World<Api>, users: Users): Record<string, Sto
     },
   });
 
+  /** The delays differ, so that one friendship ends while a worker has copied its start to only one of the lists. */
+  async function endAfterEachDelay(): Promise<void> {
+    for (const [index, delayMs] of shortDelaysMs.entries()) {
+      const user = 2 * index + 1;
+      await befriend(user, user + 1);
+      await world.sleep(delayMs);
+      await unfriend(user, user + 1);
+      await world.sleep(100);
+    }
+  }
+
   return {
     'A user gains two friends': orderStory(
       () => befriend(1, 3),
@@ -61,6 +75,10 @@ export function raceStories(world: World<Api>, users: Users): Record<string, Sto
       await befriend(3, 1);
       await unfriend(3, 1);
     }),
+    'Friendships end moments after they have started': {
+      faults: ['crash-without-retry'],
+      play: () => world.race(endAfterEachDelay),
+    },
     'A user gains a friend while their only friend is replaced': overtakingStory(
       () => befriend(1, 3),
       async () => {

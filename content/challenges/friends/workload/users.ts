@@ -53,7 +53,8 @@ export function createUsers(world: World<Api>) {
     if (changes.length === 1) pairs.push({ user, other });
     const request = await world.call(operation, { user, other });
     // An attempt that has timed out can still take effect, even after its retry has succeeded.
-    const hasTimedOut = request.answeredAt - request.sentAt > timeoutMs;
+    const durationMs = request.answeredAt - request.sentAt;
+    const hasTimedOut = request.isStillRunning || durationMs > timeoutMs;
     const mayBeLate = !request.ok || hasTimedOut || world.faults.includes('late-write');
     change.request = request;
     change.doneAt = request.answeredAt + (mayBeLate ? settleMs : 0);
