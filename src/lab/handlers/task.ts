@@ -75,7 +75,7 @@ export interface Origin {
   instance?: Instance | undefined;
   /** The ID of a request record. */
   request?: number | undefined;
-  /** Of a handler: the time from its start until a client or a proxy stops waiting for it. */
+  /** The time from a handler's start until a client or a proxy stops waiting for it. */
   timeLeftMs?: number;
   /** The client's request, or the run of a handler, that waits for the task. */
   trail?: Trail;

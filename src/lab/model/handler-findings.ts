@@ -119,7 +119,7 @@ export interface RecordedHistory {
   order: RaceOrder;
   /** `call` is the index of a call in this history. The earliest comes first. */
   faults: { call: number; fault: FaultKind }[];
-  /** The length of its fault `pause`, if the scenario's `pauseMs` made the request time out. */
+  /** The length of the shortened pause. It is set only if the scenario's `pauseMs` made the request time out. */
   shortPauseMs?: number | undefined;
 }
 

@@ -3,7 +3,7 @@ import type { Request, TimeoutList } from './state.ts';
 const nextDeadline = ({ first, ms }: TimeoutList): number =>
   first === undefined ? Infinity : first.arrivedAt + ms;
 
-/** When the first of the callers that wait for a request times out. It is infinite if none waits. */
+/** Returns the earliest deadline in a request's chain of callers, or `Infinity` if no caller is waiting. */
 export function earliestDeadline({ parent, call, arrivedAt }: Request): number {
   if (parent === undefined || call === undefined) return Infinity;
   return Math.min(arrivedAt + call.timeoutList.ms, earliestDeadline(parent));

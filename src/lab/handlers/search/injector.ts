@@ -14,7 +14,7 @@ import type { CallFacts } from './faults.ts';
 /** By the index of a call. Runs are deterministic, so two histories are the same up to their first different fault. */
 export type InjectionPlan = ReadonlyMap<number, FaultKind>;
 
-/** What a history decides besides its faults. */
+/** The order of a history's races, and the length of its pause if that was shortened. */
 export type HistoryTiming = Pick<RecordedHistory, 'order' | 'shortPauseMs'>;
 
 type RaceStep = () => Promise<unknown>;

@@ -1,25 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Stored } from '../handler-api.ts';
-import type { Code } from '../handler-run.ts';
-import {
-  configOf,
-  resultOf,
-  run,
-  type TestHandler,
-  type TestHandlers,
-  type Setup,
-  type TestWorkload,
-} from '../handlers-fixture.ts';
-import { prepareRun } from '../prepare-run.ts';
-import { formatStory } from '../story/story-text.ts';
+import type { Setup, TestHandler, TestHandlers, TestWorkload } from '../handlers-fixture.ts';
 import type { FaultKind, Story } from '../workload.ts';
 import { faultKinds } from './faults.ts';
+import { counting, read, search } from './search-fixture.ts';
 
-const tables = {
-  counts: { columns: { id: 'number', n: 'number' }, partitionKey: ['id'] },
-  seen: { columns: { request: 'number' }, partitionKey: ['request'] },
-};
-const read: TestHandler = async (_, { db }) => (await db.counts.get({ id: 1 }))?.n ?? 0;
 const increment: TestHandler = (_, { db }) => db.counts.increment({ id: 1 }, { n: 1 });
 const once: TestHandler = (request, { db }) =>
   db.transaction(async (tx: Stored) => {
@@ -30,54 +15,6 @@ const consume: TestHandler = async (requests, context) => {
   for (const request of requests) await once(request, context);
 };
 const withQueue = { queue: { workers: 2, batch: 10, calls: [{ to: 'db' }] } };
-
-/** Two writes race, and each adds 1. The count must have those that succeeded, and none twice. */
-function counting(story: Partial<Story> = {}, readsAtOnce = false): TestWorkload {
-  return (world) => {
-    const writes: Stored[] = [];
-    let sent = 0;
-    async function check(): Promise<void> {
-      const acknowledged = writes.filter(({ ok }) => ok).length;
-      const count = await world.call('read', {});
-      if (count.ok && count.output < acknowledged) world.fail('lost', 'Too low.', [...writes, count]);
-      if (count.ok && count.output > sent) world.fail('twice', 'Too high.', [...writes, count]);
-    }
-    async function write(): Promise<void> {
-      sent += 1;
-      writes.push(await world.call('write', sent));
-    }
-    async function play(): Promise<void> {
-      await world.race(write, write);
-      await world.sleep(50);
-      if (readsAtOnce) await check();
-    }
-    return { arrivals: {}, stories: { 'Two writes': { play, ...story } }, audit: check };
-  };
-}
-
-async function search(
-  handlers: TestHandlers | Setup['handlers'],
-  rest: Partial<Setup> & { db?: object } = {},
-) {
-  const { db, parts, ...setup } = rest;
-  const result = await run({
-    parts: { db: { tables, ...db }, ...parts },
-    handlers: typeof handlers === 'function' ? handlers : () => ({ read, ...handlers }),
-    workload: counting(),
-    explore: { pauseMs: 500 },
-    tries: 3,
-    ...setup,
-  });
-  const [story] = result.handlers.stories;
-  const broken = result.violations.map(({ invariant, rule }) => invariant ?? rule);
-  return {
-    ...result,
-    ...result.handlers.search,
-    broken,
-    story,
-    text: story ? formatStory(story).join('\n') : '',
-  };
-}
 
 describe('a sound design passes', () => {
   test('after every fault that applies to each of its calls', async () => {
@@ -272,98 +209,6 @@ describe('the order of a race', () => {
   test('is also simultaneous with `anyOrder`, which needs no fault', async () => {
     const workload = counting({ anyOrder: true, faults: [] });
     expect((await search(flawed.pause.handlers, { workload })).broken).toEqual(['lost']);
-  });
-});
-
-describe('a pause that makes its request time out', () => {
-  /** Two users claim one row, and only one of them may be told that they have it. */
-  const claiming: TestWorkload = (world) => {
-    const claims: Stored[] = [];
-    const claim = (user: number) => async () => claims.push(await world.call('write', user));
-    async function audit(): Promise<void> {
-      const granted = claims.filter(({ output }) => output === true);
-      if (granted.length > 1) world.fail('one-owner', 'Both have it.', granted);
-    }
-    const play = () => world.race(claim(1), claim(2));
-    return { arrivals: {}, stories: { Claim: { play, faults: ['pause'] } }, audit };
-  };
-  const checkThenPut: TestHandler = async (user, { db }) => {
-    if (await db.counts.get({ id: 1 })) return false;
-    await db.counts.put({ id: 1, n: user });
-    return true;
-  };
-  const insert: TestHandler = (user, { db }) => db.counts.insert({ id: 1, n: user });
-  const behindBalancer = (timeoutMs: number) => ({
-    users: { calls: [{ to: 'balancer' }] },
-    balancer: { calls: [{ to: 'api', timeoutMs }] },
-    api: { instances: 2, calls: [{ to: 'db' }] },
-  });
-
-  test.each([
-    ['at the client', {}, 1_000, 900],
-    ['at a balancer', behindBalancer(50), 500, 41],
-    ['at the client, in front of a patient balancer', behindBalancer(9_000), 3_000, 900],
-  ])('%s is shortened, so that the timeout hides no race', async (_, parts, pauseMs, shownMs) => {
-    const setup = { workload: claiming, parts, explore: { pauseMs } };
-    const { broken, text } = await search({ write: checkThenPut }, setup);
-    expect(broken).toEqual(['one-owner']);
-    expect(text).toContain(`held up for ${shownMs} ms`);
-  });
-
-  test('leaves time for the rest of a slow handler', async () => {
-    const handlers: Setup['handlers'] = ({ setTimeout }) => ({
-      async write(user, context) {
-        const isGranted = await checkThenPut(user, context);
-        await new Promise((resolve) => setTimeout(resolve, 800));
-        return isGranted;
-      },
-    });
-    expect((await search(handlers, { workload: claiming })).broken).toEqual(['one-owner']);
-  });
-
-  test('costs a sound design one more history', async () => {
-    const searchWith = (pauseMs: number) =>
-      search({ write: insert }, { workload: claiming, explore: { pauseMs } });
-    expect(await searchWith(500)).toMatchObject({ met: true, histories: 3 });
-    expect(await searchWith(1_000)).toMatchObject({ met: true, histories: 5 });
-  });
-
-  test('is not shortened if the request would time out anyway', async () => {
-    const handlers: Setup['handlers'] = ({ setTimeout }) => ({
-      async write(user, context) {
-        await insert(user, context);
-        await new Promise((resolve) => setTimeout(resolve, 1_100));
-      },
-    });
-    expect(await search(handlers, { workload: claiming, tries: 1 })).toMatchObject({ histories: 3 });
-  });
-
-  test('tells the workload that the first attempt is still running when the retry has succeeded', async () => {
-    const seen: unknown[] = [];
-    const workload: TestWorkload = (world) => {
-      async function write(): Promise<void> {
-        const { ok, isStillRunning } = await world.call('write', 1);
-        seen.push({ ok, isStillRunning });
-      }
-      return { arrivals: {}, stories: { Write: { play: () => world.race(write), faults: ['pause'] } } };
-    };
-    await search({ write: insert }, { workload, parts: behindBalancer(50) });
-    // The histories have no pause, the full one and a shorter one.
-    expect(seen).toEqual([false, true, false].map((isStillRunning) => ({ ok: true, isStillRunning })));
-  });
-
-  test('is as short again when its history is repeated', async () => {
-    const setup = {
-      parts: { db: { tables } },
-      handlers: () => ({ write: checkThenPut }),
-      workload: claiming,
-      explore: { pauseMs: 1_000 },
-    };
-    const { handlers: findings } = await run(setup);
-    const recipe = { ...configOf(setup), history: findings.search?.history };
-    const { run: repeated } = prepareRun(recipe, setup as Code);
-    await resultOf(repeated.play());
-    expect(repeated.brokenInvariants).toEqual(['one-owner']);
   });
 });
 
