@@ -9,7 +9,7 @@ import type { HandlerStory, SearchSummary } from '../model/handler-findings.ts';
 import { applyPrices, type Prices } from '../model/prices.ts';
 import type { SimulationResult } from '../model/result.ts';
 import { describeCosts } from './call-sites.ts';
-import type { Deployment } from './deployment.ts';
+import type { Deployment } from './system/deployment.ts';
 import type { RunState } from './invocation.ts';
 import { advise, findBlame, isAboutLatency } from './latency/advice.ts';
 import { measureRequest } from './latency/measure-request.ts';

@@ -1,7 +1,7 @@
 import { encodeFailure } from '../engine/core/failure.ts';
 import type { ComponentState } from '../engine/core/state.ts';
 import { CallSite } from './call-sites.ts';
-import type { Exports } from './realm.ts';
+import type { Exports } from './system/realm.ts';
 import type { Variation } from './reruns/variation.ts';
 import { CallError, describeFailure, failures } from './stores/call-error.ts';
 import type { Journal } from './story/journal.ts';

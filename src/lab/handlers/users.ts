@@ -2,9 +2,9 @@
 import { print } from '../../kit/print.ts';
 import type { ComponentState } from '../engine/core/state.ts';
 import type { OperationState } from '../engine/workload/operation-state.ts';
-import type { Deployment } from './deployment.ts';
+import type { Deployment } from './system/deployment.ts';
 import type { RunState } from './invocation.ts';
-import { destinationsOf } from './routes.ts';
+import { destinationsOf } from './system/routes.ts';
 import { describeFailure } from './stores/call-error.ts';
 import { objectLimit, Objects } from './stores/object-store.ts';
 import type { StoreTask, Task } from './task.ts';

@@ -1,8 +1,8 @@
 /** What the author's workload can do. `workload.ts` documents it. */
 import type { Random } from '../../kit/random.ts';
 import { formatDuration } from '../model/format.ts';
-import type { HandlerRandom } from './handler-random.ts';
-import type { InstantNetwork } from './instant-network.ts';
+import type { HandlerRandom } from './system/handler-random.ts';
+import type { InstantNetwork } from './system/instant-network.ts';
 import type { RunState } from './invocation.ts';
 import { graceMsFor } from './search/faults.ts';
 import { occupyWorkers } from './search/injector.ts';

@@ -1,6 +1,6 @@
 import { random } from '../../../kit/random.ts';
 import type { Stored } from '../handler-api.ts';
-import { loadHandlers } from '../realm.ts';
+import { loadHandlers } from '../system/realm.ts';
 
 /** The globals of a new process, whose clock stands at 02:00 UTC on 1 February 2026. */
 export function newGlobals(): Stored {

@@ -4,7 +4,7 @@ import type { ComponentState } from '../../engine/core/state.ts';
 import { formatDuration } from '../../model/format.ts';
 import type { RaceOrder, RecordedHistory } from '../../model/handler-findings.ts';
 import type { FaultInjector, InjectedFault, Invocation } from '../invocation.ts';
-import { nextHop } from '../routes.ts';
+import { nextHop } from '../system/routes.ts';
 import type { CacheNodes } from '../stores/cache-nodes.ts';
 import type { Done, Task } from '../task.ts';
 import { addStep, moveStep, raiseRelevance, relevance, type TrailStep } from '../trail.ts';

@@ -2,7 +2,7 @@
 import type { ComponentState } from '../../engine/core/state.ts';
 import type { ObjectStore } from '../handler-api.ts';
 import type { ActiveCall, Invocation, RunState } from '../invocation.ts';
-import { destinationsOf } from '../routes.ts';
+import { destinationsOf } from '../system/routes.ts';
 import type { HandlerTask, Reply, StoreTask } from '../task.ts';
 import type { TrailStep, Trail } from '../trail.ts';
 import { codeName, expectKey, hashText, measure, type Sized } from '../values.ts';

@@ -1,9 +1,9 @@
 /** The ticks of scheduled jobs. */
-import type { ComponentState } from '../engine/core/state.ts';
+import type { ComponentState } from '../../engine/core/state.ts';
 import type { HandlerDispatcher } from './handler-dispatcher.ts';
 import type { InstantNetwork } from './instant-network.ts';
-import type { HandlerTask } from './task.ts';
-import { codeName } from './values.ts';
+import type { HandlerTask } from '../task.ts';
+import { codeName } from '../values.ts';
 
 /** The time from one tick of a schedule to the next. */
 export type TickDelay = (everyMs: number) => number;

@@ -1,10 +1,10 @@
 /** The processes that run handlers, each with its own globals, memory and timers. */
-import type { ComponentState, Instance } from '../engine/core/state.ts';
+import type { ComponentState, Instance } from '../../engine/core/state.ts';
 import type { HandlerRandom } from './handler-random.ts';
-import type { Invocation, Process, RunState } from './invocation.ts';
+import type { Invocation, Process, RunState } from '../invocation.ts';
 import type { Exports, RealmHost } from './realm.ts';
-import type { Origin } from './task.ts';
-import type { Trail } from './trail.ts';
+import type { Origin } from '../task.ts';
+import type { Trail } from '../trail.ts';
 
 const maxLogLines = 50;
 const maxLogLength = 300;

@@ -1,5 +1,5 @@
 /** Lets the code that an event has woken run until it waits again. */
-import type { RunState } from './invocation.ts';
+import type { RunState } from '../invocation.ts';
 
 /** The microtasks without a call or a response after which handlers are usually waiting. */
 const quietTurns = 16;

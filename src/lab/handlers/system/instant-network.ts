@@ -1,5 +1,5 @@
 import type { Deployment } from './deployment.ts';
-import type { Done, HandlerTask, Network, Origin, Task } from './task.ts';
+import type { Done, HandlerTask, Network, Origin, Task } from '../task.ts';
 
 /**
  * Carries tasks in no time, to load the initial data and to audit the final state. Calls come first, then messages, then

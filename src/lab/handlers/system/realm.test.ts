@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newGlobals } from './globals/globals-fixture.ts';
+import { newGlobals } from '../globals/globals-fixture.ts';
 
 /** Every object that properties and prototypes lead to, with a path to it. It does not go on from those in `known`. */
 function reachable(roots: object, known = new Map<object, string>()): Map<object, string> {

@@ -1,25 +1,25 @@
 /** The running system: the contents of its stores, and the processes that run its handlers. */
-import { isProgrammingError } from '../../domain/programming-error.ts';
-import { print } from '../../kit/print.ts';
-import { encodeFailure } from '../engine/core/failure.ts';
-import type { ComponentState, Instance } from '../engine/core/state.ts';
-import { hasClient } from '../model/kinds.ts';
-import { Invocation, type Process, type RunState } from './invocation.ts';
+import { isProgrammingError } from '../../../domain/programming-error.ts';
+import { print } from '../../../kit/print.ts';
+import { encodeFailure } from '../../engine/core/failure.ts';
+import type { ComponentState, Instance } from '../../engine/core/state.ts';
+import { hasClient } from '../../model/kinds.ts';
+import { Invocation, type Process, type RunState } from '../invocation.ts';
 import type { Processes } from './processes.ts';
 import { destinationsOf } from './routes.ts';
-import { CacheNodes } from './stores/cache-nodes.ts';
-import { CacheClient } from './stores/cache.ts';
-import { failures } from './stores/call-error.ts';
-import { SimulatedDatabase } from './stores/database.ts';
-import { ObjectClient, objectLimit, Objects } from './stores/object-store.ts';
-import { DelayedMessages, mergeMessages, QueueClient } from './stores/queue.ts';
-import { DatabaseSession } from './stores/session.ts';
-import { createDatabaseClient } from './stores/table-client.ts';
-import { thirdPartyClient, type Method } from './stores/third-party.ts';
-import type { Done, HandlerTask, Origin } from './task.ts';
-import { addStep, createStep, relevance, Trail } from './trail.ts';
-import { codeName, copy, explainMissing, measure, UsageError } from './values.ts';
-import type { Script } from './workload.ts';
+import { CacheNodes } from '../stores/cache-nodes.ts';
+import { CacheClient } from '../stores/cache.ts';
+import { failures } from '../stores/call-error.ts';
+import { SimulatedDatabase } from '../stores/database.ts';
+import { ObjectClient, objectLimit, Objects } from '../stores/object-store.ts';
+import { DelayedMessages, mergeMessages, QueueClient } from '../stores/queue.ts';
+import { DatabaseSession } from '../stores/session.ts';
+import { createDatabaseClient } from '../stores/table-client.ts';
+import { thirdPartyClient, type Method } from '../stores/third-party.ts';
+import type { Done, HandlerTask, Origin } from '../task.ts';
+import { addStep, createStep, relevance, Trail } from '../trail.ts';
+import { codeName, copy, explainMissing, measure, UsageError } from '../values.ts';
+import type { Script } from '../workload.ts';
 
 type Connect = (invocation: Invocation) => object;
 

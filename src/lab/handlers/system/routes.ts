@@ -1,5 +1,5 @@
 /** Which connections a task takes. Handlers decide what is called, so a connection only says that it can be. */
-import type { CallState, ComponentState } from '../engine/core/state.ts';
+import type { CallState, ComponentState } from '../../engine/core/state.ts';
 
 const isTaken = ({ routed }: CallState, operation: number | undefined): boolean =>
   operation === undefined || routed === undefined || routed[operation] === 1;

@@ -2,14 +2,14 @@
  * The globals of the learner's handlers. Each process has its own, so processes share no memory. Time and randomness are
  * the simulation's, and the zone and the locale are fixed, so every run is the same. `globals/declarations.ts` has the types.
  */
-import { print } from '../../kit/print.ts';
-import type { Random } from '../../kit/random.ts';
-import { createCrypto, hashString } from './globals/crypto.ts';
-import { cloneWithDates, createDate } from './globals/date.ts';
-import { unavailable } from './globals/declarations.ts';
-import { createIntl } from './globals/intl.ts';
-import { lineTag } from './trail.ts';
-import { UsageError } from './values.ts';
+import { print } from '../../../kit/print.ts';
+import type { Random } from '../../../kit/random.ts';
+import { createCrypto, hashString } from '../globals/crypto.ts';
+import { cloneWithDates, createDate } from '../globals/date.ts';
+import { unavailable } from '../globals/declarations.ts';
+import { createIntl } from '../globals/intl.ts';
+import { lineTag } from '../trail.ts';
+import { UsageError } from '../values.ts';
 
 export type Exports = Record<string, unknown>;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { run } from './handlers-fixture.ts';
+import { run } from '../handlers-fixture.ts';
 
 const tables = { counters: { columns: { id: 'number', value: 'number' }, partitionKey: ['id'] } };
 

@@ -1,4 +1,4 @@
-import type { Random } from '../../kit/random.ts';
+import type { Random } from '../../../kit/random.ts';
 
 /** The random numbers of the handlers. A workload can make a request draw those of an earlier one, so that IDs collide. */
 export class HandlerRandom {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Stored } from './handler-api.ts';
-import { run, type TestHandlers, type Setup } from './handlers-fixture.ts';
-import type { Exchange } from './workload.ts';
+import type { Stored } from '../handler-api.ts';
+import { run, type TestHandlers, type Setup } from '../handlers-fixture.ts';
+import type { Exchange } from '../workload.ts';
 
 const parts = { mail: {} };
 const thirdParties = { mail: { send: { run: () => true, size: () => 0.05 } } };

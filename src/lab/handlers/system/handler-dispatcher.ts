@@ -1,10 +1,10 @@
-import { sampleServiceMs } from '../engine/components/component-state.ts';
-import { enqueueMessage } from '../engine/components/message-queue.ts';
-import { occupyLink, transferMs } from '../engine/components/payload.ts';
-import { replicate } from '../engine/components/replication.ts';
-import { firstAttempt } from '../engine/core/calls.ts';
-import { Dispatcher, failByChance } from '../engine/core/dispatcher.ts';
-import { componentIndexOf, encodeFailure } from '../engine/core/failure.ts';
+import { sampleServiceMs } from '../../engine/components/component-state.ts';
+import { enqueueMessage } from '../../engine/components/message-queue.ts';
+import { occupyLink, transferMs } from '../../engine/components/payload.ts';
+import { replicate } from '../../engine/components/replication.ts';
+import { firstAttempt } from '../../engine/core/calls.ts';
+import { Dispatcher, failByChance } from '../../engine/core/dispatcher.ts';
+import { componentIndexOf, encodeFailure } from '../../engine/core/failure.ts';
 import {
   awaitingResponses,
   read,
@@ -13,19 +13,19 @@ import {
   thinking,
   waitingForSlot,
   write,
-} from '../engine/core/request.ts';
-import type { Simulation } from '../engine/core/simulation.ts';
-import type { CallState, ComponentState, Instance, Request } from '../engine/core/state.ts';
-import { earliestDeadline } from '../engine/core/timeouts.ts';
-import type { MetricsRecorder } from '../engine/metrics/recorder.ts';
-import { activities, downstream, CallTrace } from '../engine/metrics/trace.ts';
-import { spend, takeTrace } from '../engine/metrics/tracing.ts';
-import type { OperationState } from '../engine/workload/operation-state.ts';
-import { objectStoreMbps } from '../model/machines.ts';
+} from '../../engine/core/request.ts';
+import type { Simulation } from '../../engine/core/simulation.ts';
+import type { CallState, ComponentState, Instance, Request } from '../../engine/core/state.ts';
+import { earliestDeadline } from '../../engine/core/timeouts.ts';
+import type { MetricsRecorder } from '../../engine/metrics/recorder.ts';
+import { activities, downstream, CallTrace } from '../../engine/metrics/trace.ts';
+import { spend, takeTrace } from '../../engine/metrics/tracing.ts';
+import type { OperationState } from '../../engine/workload/operation-state.ts';
+import { objectStoreMbps } from '../../model/machines.ts';
 import type { Deployment } from './deployment.ts';
-import { idleMsOf, WaitLog, type HandlerTiming, type Wait } from './latency/wait-log.ts';
+import { idleMsOf, WaitLog, type HandlerTiming, type Wait } from '../latency/wait-log.ts';
 import { nextHop } from './routes.ts';
-import type { Done, HandlerTask, Network, Origin, Reply, StoreTask, Task } from './task.ts';
+import type { Done, HandlerTask, Network, Origin, Reply, StoreTask, Task } from '../task.ts';
 
 /** Smaller payloads take no time on a network link. */
 const minTransferKb = 2;
