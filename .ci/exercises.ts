@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isJunkFile } from '../src/domain/junk-files.ts';
 import type { Kata } from '../src/domain/kata/kata.ts';
 import { toPosixPath } from '../src/domain/text.ts';
-import { hashFiles } from './hash-files.ts';
+import { hashFiles } from '../src/loaders/files/source-version.ts';
 
 export const recordFile = '.ci/checked-exercises.json';
 

@@ -1,6 +1,6 @@
 // `npm test`. Its arguments are a group, a part with a shard or with arguments for its tool, or `changed [--all] [path…]`.
 import { changedFiles, filesIn, planFor, readImporters } from './changed.ts';
-import { hashFiles } from './hash-files.ts';
+import { hashFiles } from '../src/loaders/files/source-version.ts';
 import { exercises, groups, parts } from './parts.ts';
 import { openProgress } from './progress.ts';
 import { runAlone, runParts } from './run-parts.ts';

@@ -5,7 +5,8 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { courseRoot } from '../loaders/root.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
-import { codeVersion, openCache } from './cache.ts';
+import { sourceVersion } from '../loaders/files/source-version.ts';
+import { checkedSources, openCache } from './cache.ts';
 
 function newCache() {
   const name = `test-${randomUUID()}`;
@@ -78,7 +79,8 @@ it.each([
 ])('whether a change to %s outdates the caches: %s', async (path, isOutdated) => {
   const folder = tempFolderForTest();
   await writeFiles(folder, { [path]: 'before' });
-  const before = codeVersion(folder);
+  const version = () => sourceVersion(checkedSources(folder), folder);
+  const before = version();
   await writeFiles(folder, { [path]: 'after' });
-  expect(codeVersion(folder) !== before).toBe(isOutdated);
+  expect(version() !== before).toBe(isOutdated);
 });

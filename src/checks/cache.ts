@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
-import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { globSync, statSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isRecord } from '../domain/is-record.ts';
 import { toPosixPath } from '../domain/text.ts';
 import { writeFileAtomically } from '../grading/runtimes/node/code-cache.ts';
+import { hashValue, packageLists, sourceVersion } from '../loaders/files/source-version.ts';
 import { courseRoot, root } from '../loaders/root.ts';
 
 /** Results of slow, deterministic work, keyed by its inputs and by the code that does it. */
@@ -30,7 +30,7 @@ export async function openCache(name: string, version: string = ownVersion()): P
   const running = new Map<string, unknown>();
   return {
     memoize: async (inputs, work) => {
-      const key = hash(JSON.stringify(inputs));
+      const key = hashValue(inputs);
       if (!used.has(key)) {
         if (!running.has(key)) running.set(key, unused.has(key) ? unused.get(key) : work());
         try {
@@ -64,20 +64,16 @@ async function readEntries(file: string, version: string): Promise<Map<string, u
 const unrelatedSource =
   /\.test\.ts$|^src\/(browser|classroom|client|components|figures|layouts|pages|styles)\//;
 
-/** A hash of Node's version, the installed packages, and the source in `folder` that a check can run. */
-export function codeVersion(folder: string): string {
-  const sources = globSync(['src/**', 'bin/*', 'package.json'], { cwd: folder })
-    .map(toPosixPath)
-    .filter((path) => !unrelatedSource.test(path))
-    .sort()
-    .map((path) => join(folder, path));
-  const lockFiles = [folder, courseRoot].map((each) => join(each, 'package-lock.json')).filter(existsSync);
-  const files = [...sources, ...new Set(lockFiles)].filter((path) => statSync(path).isFile());
-  return hash(JSON.stringify([process.version, ...files.map((path) => [path, hash(readFileSync(path))])]));
+/** The files of the Lockstep in `folder` that a check can run. */
+export function checkedSources(folder: string): string[] {
+  const paths = globSync(['src/**', 'bin/*'], { cwd: folder }).map(toPosixPath);
+  const related = paths.filter((path) => !unrelatedSource.test(path));
+  return related.filter((path) => statSync(join(folder, path)).isFile());
 }
 
 let version: string | undefined;
-const ownVersion = (): string => (version ??= codeVersion(root));
 
-const hash = (data: string | Uint8Array): string =>
-  createHash('sha256').update(data).digest('base64url').slice(0, 24);
+function ownVersion(): string {
+  version ??= sourceVersion([...checkedSources(root), ...packageLists(courseRoot)]);
+  return version;
+}

@@ -1,10 +1,9 @@
 /** Keeps the results of slow, deterministic work between builds. */
-import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { accessSync, constants, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { writeFileAtomically } from '../grading/runtimes/node/code-cache.ts';
-import { importedSources } from './files/imported-sources.ts';
+import { hashValue } from './files/source-version.ts';
 import { courseRoot, isCourse, realPath, root } from './root.ts';
 
 /**
@@ -27,23 +26,13 @@ function isWritable(folder: string): boolean {
   }
 }
 
-/** A hash of Lockstep's modules `entries`, of all that they import, and of the installed packages. */
-export function sourceVersion(entries: readonly string[]): string {
-  const installation = join(
-    isCourse(root) ? join(root, 'node_modules') : join(root, '..'),
-    '.package-lock.json',
-  );
-  const lists = [join(root, 'package.json'), installation].filter(existsSync);
-  return hashOf([importedSources(entries, root), lists.map((path) => readFileSync(path, 'utf8'))]);
-}
-
 /** The stored result for `inputs`, which must include a `sourceVersion`, or else that of `work`. */
 export async function cachedOnDisk<Result>(
   inputs: unknown,
   work: () => Result | Promise<Result>,
   folder: string = cacheFolder('results'),
 ): Promise<Result> {
-  const file = join(folder, hashOf([process.version, inputs]));
+  const file = join(folder, hashValue(inputs));
   try {
     return deserialize(readFileSync(file)) as Result;
   } catch {
@@ -53,6 +42,3 @@ export async function cachedOnDisk<Result>(
     return result;
   }
 }
-
-const hashOf = (value: unknown): string =>
-  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 24);

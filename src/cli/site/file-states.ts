@@ -1,6 +1,5 @@
-/** Lists and hashes files, to tell whether they have changed. */
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
+/** Lists files, to tell whether they have changed. */
+import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
 
 export interface FileState {
@@ -23,16 +22,6 @@ export function filesAt(path: string, isIgnored: (name: string) => boolean = isF
     return names.sort().flatMap((name) => visit(join(current, name), [...ancestors, folder]));
   }
   return visit(path, []);
-}
-
-/** A hash of the files' paths and contents. For a file above `maxHashedBytes`, its size and time stand for its content. */
-export function hashContents(files: readonly FileState[], maxHashedBytes = 2_000_000): string {
-  const hash = createHash('sha256');
-  for (const { path, stats } of files) {
-    hash.update(`\0${path}\0${String(stats.size)}\0`);
-    hash.update(stats.size > maxHashedBytes ? String(stats.mtimeMs) : readFileSync(path));
-  }
-  return hash.digest('hex');
 }
 
 /** The path of a file that was added, removed or written between two listings, even if its old content is back. */

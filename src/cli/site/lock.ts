@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -34,9 +34,14 @@ function tryLock(file: string): boolean {
   }
 }
 
+/** How long a process may take between creating the lock file and writing its ID. */
+const maxWriteMs = 2_000;
+
 function isAbandoned(file: string): boolean {
   try {
     const owner = Number(readFileSync(file, 'utf8'));
+    const hasOwner = Number.isInteger(owner) && owner > 0;
+    if (!hasOwner) return Math.abs(Date.now() - statSync(file).mtimeMs) > maxWriteMs;
     // Signal 0 only tests that the process exists.
     process.kill(owner, 0);
     // A restarted container gives out the same process IDs again.

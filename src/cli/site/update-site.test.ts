@@ -69,6 +69,8 @@ it.each([
   '.env.production',
   'node_modules/.package-lock.json',
   'pnpm-lock.yaml',
+  'LICENSE',
+  `${lockstep}/LICENSE`,
   `${lockstep}/src/terminal.ts`,
   `${lockstep}/content/lessons/included.mdx`,
   `${lockstep}/astro.config.mjs`,
@@ -119,6 +121,17 @@ it.each([
   expect([await countBuilds(setting), await countBuilds(setting), await countBuilds()]).toEqual([1, 0, 1]);
 });
 
+it.each([
+  'const { ROOM } = import.meta.env;',
+  'const { ROOM: room = 1 } = process.env;',
+  'const settings = import.meta.env; settings.ROOM;',
+  "import { env } from 'node:process'; env.ROOM;",
+])('builds after a change to the variable in `%s`', async (source) => {
+  write('content/widgets/Room.astro', source);
+  await update({ env: { ROOM: 'A' } });
+  expect(await countBuilds({ env: { ROOM: 'B' } })).toBe(1);
+});
+
 it('ignores what cannot change the site, unless it is forced', async () => {
   for (const path of ['grades/a.csv', 'content/.a.swp', 'content/a.test.ts', 'dist/.DS_Store']) write(path);
   write(lesson, read(lesson));
@@ -161,4 +174,12 @@ it('waits for another build into the same folder, but not for one that has died'
   expect(build).not.toHaveBeenCalled();
   write(lock, String(2 ** 30));
   expect(await waiting).toBe(true);
+});
+
+it.each(['', '\0\0\0', '-1'])('takes over an old lock file that holds %j', async (text) => {
+  const lock = `${recordFile()}.lock`;
+  write(lock, text);
+  fs.utimesSync(at(lock), 0, 0);
+  expect(await countBuilds({}, true)).toBe(1);
+  expect(print).not.toHaveBeenCalled();
 });

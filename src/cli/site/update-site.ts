@@ -3,9 +3,10 @@ import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CourseError } from '../../domain/course-error.ts';
+import { hashFiles, hashValue, sourceVersion } from '../../loaders/files/source-version.ts';
 import { displayPath } from '../../loaders/problems.ts';
-import { hashInputs, listInputs, type BuildRequest } from './build-inputs.ts';
-import { filesAt, findTouchedFile, hashContents } from './file-states.ts';
+import { listInputs, listSettings, type BuildRequest } from './build-inputs.ts';
+import { filesAt, findTouchedFile, type FileState } from './file-states.ts';
 import { withLock } from './lock.ts';
 
 interface BuildRecord {
@@ -45,14 +46,22 @@ function recordPath({ course, outDir }: BuildRequest): string {
   return join(course, '.cache/builds', `${name}.json`);
 }
 
+const pathsOf = (files: readonly FileState[]): string[] => files.map(({ path }) => path);
+
+/** Identifies a build by its sources and settings. */
+function buildKey(request: BuildRequest, inputs: readonly FileState[]): string {
+  const paths = pathsOf(inputs);
+  return hashValue([sourceVersion(paths, request.lockstep), listSettings(request, paths)]);
+}
+
 /** Reads only the small files, because reading a whole site would delay every start. */
-const hashSite = ({ outDir }: BuildRequest): string => hashContents(filesAt(outDir), 10_000);
+const hashSite = ({ outDir }: BuildRequest): string => hashFiles(outDir, pathsOf(filesAt(outDir)), 10_000);
 
 function isUpToDate(request: BuildRequest): boolean {
   try {
     const record = JSON.parse(readFileSync(recordPath(request), 'utf8')) as BuildRecord;
     const inputs = [...listInputs(request), ...record.otherImports.flatMap((path) => filesAt(path))];
-    if (hashInputs(request, inputs) !== record.inputsHash) return false;
+    if (buildKey(request, inputs) !== record.inputsHash) return false;
     return hashSite(request) === record.siteHash;
   } catch {
     // The record is missing or damaged, or a file has just been removed.
@@ -69,12 +78,12 @@ async function buildAndRecord(request: BuildRequest, { build, print }: SiteBuild
     const imports = await build();
     if (!imports) return false;
 
-    const listed = new Set(inputs.map(({ path }) => path));
+    const listed = new Set(pathsOf(inputs));
     const others = imports.filter((path) => !listed.has(path)).flatMap((path) => filesAt(path));
     const finalInputs = listInputs(request);
     const record: BuildRecord = {
-      otherImports: others.map(({ path }) => path),
-      inputsHash: hashInputs(request, [...finalInputs, ...others]),
+      otherImports: pathsOf(others),
+      inputsHash: buildKey(request, [...finalInputs, ...others]),
       siteHash: hashSite(request),
     };
     // Listed once more, to notice an edit while the files were hashed.

@@ -10,7 +10,9 @@ import { bundleRunnerScripts } from '../bundles/runner-files.ts';
 import { sealSuites, type SealedSuites } from '../bundles/seal.ts';
 import { bundleSuites } from '../bundles/suite-bundle.ts';
 import { readDesigns } from '../design-files.ts';
-import { cachedOnDisk, sourceVersion } from '../disk-cache.ts';
+import { cachedOnDisk } from '../disk-cache.ts';
+import { importedFiles } from '../files/imported-sources.ts';
+import { sourceVersion } from '../files/source-version.ts';
 import { checkImpostorNames } from '../katas/impostor-names.ts';
 import { loadKatas } from '../katas/katas.ts';
 import { publishKata } from '../katas/published-katas.ts';
@@ -41,7 +43,7 @@ const jobs: { [Name in JobName]: () => Promise<JobResults[Name]> } = {
   pythonPack: async () => ((await loadKatas()).some(hasPython) ? writeCompressedPythonPack() : undefined),
   async labRuns() {
     const runs: JobResults['labRuns'] = new Map();
-    const version = sourceVersion(['src/loaders/lab-runs.ts']);
+    const version = sourceVersion(importedFiles(['src/loaders/lab-runs.ts']));
     for (const [slug, file] of await readDesigns())
       runs.set(slug, await cachedOnDisk([version, file], () => simulateLabRuns(file)));
     return runs;

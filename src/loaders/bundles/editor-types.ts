@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { once } from '../../domain/once.ts';
 import { backgroundResult } from '../background/jobs.ts';
-import { cachedOnDisk, sourceVersion } from '../disk-cache.ts';
+import { cachedOnDisk } from '../disk-cache.ts';
+import { importedFiles } from '../files/imported-sources.ts';
+import { sourceVersion } from '../files/source-version.ts';
 import { packageFolder, root } from '../root.ts';
 
 /** The modules that a kata's files may import, and the source file of each. */
@@ -20,7 +22,9 @@ const configPath = `${root}/src/loaders/bundles/editor-types/tsconfig.json`;
 
 /** Generates `editorTypes` on this thread, which takes several seconds after their sources have changed. */
 export function generateEditorTypes(): Promise<Record<string, string>> {
-  const version = sourceVersion(['src/loaders/bundles/editor-types.ts', ...Object.values(modules)]);
+  const version = sourceVersion(
+    importedFiles(['src/loaders/bundles/editor-types.ts', ...Object.values(modules)]),
+  );
   return cachedOnDisk([version, readFileSync(configPath, 'utf8')], compileDeclarations);
 }
 

@@ -16,7 +16,9 @@ import { once } from '../../domain/once.ts';
 import { loadInterpreter, workspaceDir } from '../../grading/python/interpreter.ts';
 import { joinPack, type PythonPack } from '../../grading/python/pack.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
-import { cacheFolder, sourceVersion } from '../disk-cache.ts';
+import { cacheFolder } from '../disk-cache.ts';
+import { importedFiles } from '../files/imported-sources.ts';
+import { sourceVersion } from '../files/source-version.ts';
 import { readFiles } from '../files/folder.ts';
 import { root } from '../root.ts';
 
@@ -115,7 +117,9 @@ export const pythonVersion = once(async (): Promise<string> => {
 
 /** Writes a file to `.cache`, unless it is there, and returns its path. */
 async function cached(extension: string, make: () => Promise<Uint8Array>): Promise<string> {
-  const format = sourceVersion(['src/grading/python/pack.ts', 'src/grading/python/interpreter.ts']);
+  const format = sourceVersion(
+    importedFiles(['src/grading/python/pack.ts', 'src/grading/python/interpreter.ts']),
+  );
   const path = join(cacheFolder('engine'), `${await pythonVersion()}-${format}.${extension}`);
   if (!existsSync(path)) writeFileAtomically(path, await make());
   return path;

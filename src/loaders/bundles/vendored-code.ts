@@ -11,7 +11,7 @@ const vendoredCode: Readonly<Record<string, readonly Vendored[]>> = {
   '@dagrejs/dagre': [['@dagrejs/graphlib', '2012-2014 Chris Pettitt', 'MIT']],
   '@electric-sql/pglite': [
     ['async-mutex', '2016 Christian Speckner', 'MIT'],
-    ['pg-protocol', 'Brian Carlson', 'MIT'],
+    ['pg-protocol', '2010 - 2021 Brian Carlson', 'MIT'],
     ['tinytar', '2016 Levko Kravets', 'MIT'],
   ],
   '@joint/core': [

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Files } from '../../domain/files.ts';
+import { root } from '../root.ts';
 
 /** A statement that imports or exports from a relative path, or an `import()` of one. */
 const relativeImport =
@@ -22,4 +23,9 @@ export function importedSources(entries: readonly string[], folder: string): Fil
     }
   }
   return sources;
+}
+
+/** The paths of Lockstep's modules `entries` and of all that they import, relative to its folder. */
+export function importedFiles(entries: readonly string[]): string[] {
+  return Object.keys(importedSources(entries, root));
 }

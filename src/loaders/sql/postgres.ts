@@ -8,7 +8,8 @@ import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import type { SqlJob, SqlRun } from '../../grading/sql/job.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { cacheFolder } from '../disk-cache.ts';
-import { importedSources } from '../files/imported-sources.ts';
+import { importedFiles } from '../files/imported-sources.ts';
+import { sourceVersion } from '../files/source-version.ts';
 import { packageFolder, root } from '../root.ts';
 
 export const timeLimitSeconds = 60;
@@ -28,7 +29,7 @@ export const archiveVersion = (): string =>
 const threadEntry = 'src/loaders/sql/thread.ts';
 
 /** Identifies the code that runs and judges a job. */
-const threadVersion = cachedInBuild(async () => hash(JSON.stringify(importedSources([threadEntry], root))));
+const threadVersion = cachedInBuild(async () => sourceVersion(importedFiles([threadEntry])));
 
 const cached = (name: string): string => join(cacheFolder('postgres'), `${archiveVersion()}-${name}`);
 
