@@ -5,6 +5,14 @@ export type Files = Readonly<Record<string, string>>;
 export const isTestFile = (path: string): boolean =>
   /\.test\.tsx?$|(?:^|\/)test_[^/]*\.py$|_test\.py$/.test(path);
 
+const settingsFile = /(?:^|\/)(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome|lockstep(?:-report)?)\.json$/i;
+
+/** Whether the file is JSON that configures a tool, such as `package.json`. */
+export const isSettingsFile = (path: string): boolean => settingsFile.test(path);
+
+/** Whether the file is JSON that code can import. */
+export const isDataFile = (path: string): boolean => path.endsWith('.json') && !isSettingsFile(path);
+
 /** The files that are graded. One like `hit_test.py` stays, because the solution may import it. */
 export const withoutTestFiles = (files: Files): Files =>
   Object.fromEntries(

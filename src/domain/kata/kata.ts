@@ -2,6 +2,7 @@ import { CourseError } from '../course-error.ts';
 import { z } from '../zod.ts';
 import { programInterfaceSchema } from './program-interface.ts';
 import { pythonInterfaceSchema } from './python.ts';
+import { isPackageSpecifier } from './packages.ts';
 
 /** Where a submission can run. */
 export const runtimeNames = ['worker', 'webcontainer', 'node'] as const;
@@ -22,6 +23,10 @@ const slug = z.string().regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-ca
 const lessonRef = z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'must be `<part>/<lesson>`');
 
 const sourceFile = z.string().regex(/^[\w-]+(\/[\w-]+)*\.ts$/, 'must be a `.ts` file name');
+
+const packageSpecifier = z
+  .string()
+  .refine(isPackageSpecifier, 'must name an npm package without a version, such as `hono` or `hono/cors`');
 
 const suiteFile = z.string().regex(/^[\w-]+\.test\.ts$/, 'must be a `*.test.ts` file in `hidden/`');
 
@@ -123,6 +128,12 @@ export const kataSchema = z.strictObject({
   python: pythonInterfaceSchema
     .optional()
     .describe('lets the suites call a solution in Python, whose starter is in `languages/python/`'),
+  packages: z
+    .array(packageSpecifier)
+    .optional()
+    .describe(
+      'the npm packages that learners and suites can import, each as an import names it: `hono`, `hono/cors`; the course must have installed them',
+    ),
   stages: z.array(stageSchema).min(1).describe('the steps in which learners solve it, in order'),
   subjects: z
     .record(z.string(), z.string().min(1))

@@ -1,4 +1,4 @@
-/** Bundles Lockstep's own scripts, and records which packages each contains, for the licence notices. */
+/** Bundles scripts, and records which packages each contains, for the licence notices. */
 import { join } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
 import { root } from '../root.ts';
@@ -19,7 +19,9 @@ export async function bundleScript(options: BuildOptions): Promise<string> {
   });
   const script = outputFiles[0]?.text.trim() ?? '';
   const inputs = Object.values(metafile.outputs).flatMap((output) => Object.keys(output.inputs));
-  const packages = inputs.flatMap((file) => packageOf(join(root, file)) ?? []);
+  // A package's `browser` field can replace a file with an empty one.
+  const files = inputs.filter((input) => !input.startsWith('(disabled):'));
+  const packages = files.flatMap((file) => packageOf(join(root, file)) ?? []);
   packagesByScript.set(script, packages);
   return script;
 }

@@ -9,7 +9,7 @@ import { importCandidates } from '../../grading/compile/import-paths.ts';
 
 /** The relative imports of the file at `path`, as paths from the same root, without extensions. */
 export const importsOf = (path: string, text: string): string[] =>
-  [...text.matchAll(/(?:from|import)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map(([, name = '']) =>
+  [...text.matchAll(/(?:from|import|require)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map(([, name = '']) =>
     posix.join(posix.dirname(path), name).replace(/\.[jt]s$/, ''),
   );
 

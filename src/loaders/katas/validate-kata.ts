@@ -1,4 +1,4 @@
-import { isTestFile, type Files } from '../../domain/files.ts';
+import { isDataFile, isTestFile, type Files } from '../../domain/files.ts';
 import { privateSuites, suitesOf } from '../../domain/kata/assignment.ts';
 import { importsOf } from './provided-files.ts';
 import type { KataParts } from './kata-parts.ts';
@@ -13,6 +13,7 @@ export function validateKata(parts: KataParts): string[] {
     ...privacyProblems(parts),
     ...entryProblems(parts),
     ...programProblems(parts),
+    ...packageConflicts(parts),
     ...strayFiles(parts),
     ...unusedSupport(parts),
     ...impostorProblems(parts),
@@ -101,6 +102,14 @@ function programProblems({ kata, starter }: KataParts): string[] {
   ];
 }
 
+/** The lab and the other languages run a kata's code without its packages. */
+function packageConflicts({ kata }: KataParts): string[] {
+  if (!kata?.packages?.length) return [];
+  return (['lab', 'program', 'python'] as const)
+    .filter((field) => kata[field] !== undefined)
+    .map((field) => `\`kata.json\`: a kata with \`packages\` cannot also have \`${field}\`: remove one of them`);
+}
+
 function entryProblems({ kata, starter, solution }: KataParts): string[] {
   if (!kata) return [];
   const without = Object.entries({ starter, solution }).filter(
@@ -127,17 +136,19 @@ function strayFiles({
   const workspace = new Set([...Object.keys(starter), ...Object.keys(solution)]);
   const strays = (part: string, files: Files, isAllowed: (path: string) => boolean, rule: string): string[] =>
     Object.keys(files)
-      .filter((path) => !isAllowed(path))
+      .filter((path) => !isAllowed(path) && !isDataFile(path))
       .map((path) => `\`${part}/${path}\` is not used: ${rule}`);
   const isCode = (path: string): boolean => path.endsWith('.ts') && !isTestFile(path);
   const isSample = (path: string): boolean => path.endsWith('.test.ts');
+  const isHidden = (path: string): boolean => /\.ts$|^__snapshots__\/[^/]+\.snap$/.test(path);
+  const codeRule = 'only `.ts` files without tests and JSON data belong there';
   const shadows = Object.keys(hidden).filter((path) => workspace.has(path));
   return [
-    ...strays('starter', starter, isCode, 'only `.ts` files without tests belong there'),
-    ...strays('solution', solution, isCode, 'only `.ts` files without tests belong there'),
-    ...strays('core-solution', coreSolution, isCode, 'only `.ts` files without tests belong there'),
-    ...strays('samples', samples, isSample, 'only `*.test.ts` files belong there'),
-    ...strays('hidden', hidden, (path) => path.endsWith('.ts'), 'only `.ts` files belong there'),
+    ...strays('starter', starter, isCode, codeRule),
+    ...strays('solution', solution, isCode, codeRule),
+    ...strays('core-solution', coreSolution, isCode, codeRule),
+    ...strays('samples', samples, isSample, 'only `*.test.ts` files and JSON data belong there'),
+    ...strays('hidden', hidden, isHidden, 'only `.ts` files, JSON data and `__snapshots__/*.snap` belong there'),
     ...shadows.map((path) => `\`hidden/${path}\` has the name of a learner’s file: rename it`),
   ];
 }
