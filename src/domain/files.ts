@@ -5,7 +5,8 @@ export type Files = Readonly<Record<string, string>>;
 export const isTestFile = (path: string): boolean =>
   /\.test\.tsx?$|(?:^|\/)test_[^/]*\.py$|_test\.py$/.test(path);
 
-const settingsFile = /(?:^|\/)(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome|lockstep(?:-report)?)\.json$/i;
+const settingsFile =
+  /(?:^|\/)(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome|lockstep(?:-report)?)\.json$/i;
 
 /** Whether the file is JSON that configures a tool, such as `package.json`. */
 export const isSettingsFile = (path: string): boolean => settingsFile.test(path);

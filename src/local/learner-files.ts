@@ -1,19 +1,29 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeText } from '../domain/decode-text.ts';
-import type { Files } from '../domain/files.ts';
+import { isDataFile, type Files } from '../domain/files.ts';
 import { folderLimits, isGeneratedPath, isLearnerFile } from '../domain/kata/folder.ts';
 import { LocalError } from './local-error.ts';
+import { possibleImports } from '../grading/compile/import-paths.ts';
 
-/** Reads the learner's source files, in any encoding that an editor saves. Links to folders are not followed. */
-export async function readLearnerFiles(dir: string, language: string): Promise<Files> {
+/**
+ * Reads the learner's source files, in any encoding that an editor saves. Links to folders are not followed. A JSON
+ * file is read only if the code imports it, or if it is among the kata's `dataFiles`.
+ */
+export async function readLearnerFiles(
+  dir: string,
+  language: string,
+  dataFiles: readonly string[] = [],
+): Promise<Files> {
   const files = new Map<string, string>();
+  const foundData: string[] = [];
   const visit = async (folder: string): Promise<void> => {
     const entries = (await readdir(join(dir, folder), { withFileTypes: true }).catch(ignoreMissing)) ?? [];
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = `${folder}${entry.name}`;
       if (isGeneratedPath(path)) continue;
       if (entry.isDirectory()) await visit(`${path}/`);
+      else if (isDataFile(path) && language === 'typescript') foundData.push(path);
       else if (isLearnerFile(path, language)) {
         const text = await readSource(dir, path).catch(ignoreMissing);
         if (text !== undefined) files.set(path, text);
@@ -25,6 +35,12 @@ export async function readLearnerFiles(dir: string, language: string): Promise<F
     }
   };
   await visit('');
+  const imported = [...files].flatMap(([path, text]) => possibleImports(path, text));
+  const needed = new Set([...dataFiles, ...imported]);
+  for (const path of foundData.filter((each) => needed.has(each))) {
+    const text = await readSource(dir, path).catch(ignoreMissing);
+    if (text !== undefined) files.set(path, text);
+  }
   return Object.fromEntries(files);
 }
 

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { Files } from '../../domain/files.ts';
+import { relativeSpecifier } from '../../grading/compile/import-paths.ts';
 
 /** The files in `roots` and everything that they import, transitively. */
 export function reachableFiles(files: Files, roots: readonly string[]): Files {
@@ -18,7 +19,4 @@ export function reachableFiles(files: Files, roots: readonly string[]): Files {
   return found;
 }
 
-/** Any string that looks like a relative path. A false match is harmless. */
-export const relativeSpecifier = /['"`](\.{1,2}\/[^'"`\n]+)['"`]/g;
-
-const stemOf = (path: string): string => path.replace(/\.[cm]?[jt]s$/, '');
+const stemOf = (path: string): string => path.replace(/\.(?:[cm]?[jt]s|json)$/, '');

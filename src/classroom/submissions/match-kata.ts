@@ -4,6 +4,7 @@ import { sourceName, withoutCopyNumber } from './learner-names.ts';
 import { inEveryLanguage } from './python.ts';
 import { findManifests } from './read-program.ts';
 import type { KataFiles } from './submission.ts';
+import { isSettingsFile } from '../../domain/files.ts';
 
 /** A folder that holds a learner's files for a kata. */
 export interface KataMatch {
@@ -23,11 +24,14 @@ export const isCode = (path: string, inPython = false): boolean =>
   (inPython ? /\.py$/ : /\.[cm]?[jt]s$/).test(path) && !testFile.test(path);
 
 const projectFile =
-  /(?:^|\/)(?:(?:package(?:-lock)?|[jt]sconfig[\w.-]*|deno|biome|lockstep(?:-report)?)\.json|[\w.-]+\.(?:config|d)\.[cm]?[jt]s|(?:readme|help|hints|brief|licen[cs]e)(?:\.md|\.txt)?|pytest\.ini|conftest\.py|\w+_test\.py|yarn\.lock|pnpm-lock\.yaml)$/i;
+  /(?:^|\/)(?:[\w.-]+\.(?:config|d)\.[cm]?[jt]s|(?:readme|help|hints|brief|licen[cs]e)(?:\.md|\.txt)?|pytest\.ini|conftest\.py|\w+_test\.py|yarn\.lock|pnpm-lock\.yaml)$/i;
 
 /** Tests, configuration and instructions, which come with an exercise and are never its solution. */
 export const isProjectFile = (path: string): boolean =>
-  projectFile.test(path) || testFile.test(path) || `/${path}`.endsWith(`/${folderPaths.launcher}`);
+  isSettingsFile(path) ||
+  projectFile.test(path) ||
+  testFile.test(path) ||
+  `/${path}`.endsWith(`/${folderPaths.launcher}`);
 
 /** A file that can be a part of a solution, in either language. */
 export function isSource(path: string): boolean {

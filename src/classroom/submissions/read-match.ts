@@ -1,24 +1,26 @@
 import { posix } from 'node:path';
-import { relativeSpecifier } from '../../checks/kata/reachable-files.ts';
 import { decodeText } from '../../domain/decode-text.ts';
 import { checkCount, checkSize, inputLimits } from '../../domain/input/limits.ts';
 import { isGeneratedPath } from '../../domain/kata/folder.ts';
-import { importCandidates } from '../../grading/compile/import-paths.ts';
+import { importCandidates, relativeSpecifier } from '../../grading/compile/import-paths.ts';
 import { indexBy, maxCodeBytes, type FileEntry } from './file-entries.ts';
 import { isCode, type KataMatch } from './match-kata.ts';
 import { unreadable, type CodeWork, type Quote } from './submission.ts';
+import { isDataFile, type Files } from '../../domain/files.ts';
 
 export const chooseKataProblem = (slugs: readonly string[]): string =>
   `These files match several katas: choose one with ${slugs.map((slug) => `\`--kata ${slug}\``).join(' or ')}.`;
 
 /**
- * Reads the source files `own` of one match, and whatever they import from the rest of the hand-in, `all`.
+ * Reads the source files `own` of one match, and whatever they import from the rest of the hand-in, `all`. The JSON
+ * files of the kata's `starter` are read too, because the suites may import them.
  */
 export async function readMatch(
   { folder, katas, isPython }: KataMatch,
   own: readonly FileEntry[],
   all: ReadonlyMap<string, FileEntry>,
   quote: Quote,
+  starter: Files = {},
 ): Promise<CodeWork> {
   const [kata, otherKata] = katas;
   if (otherKata !== undefined) return unreadable(folder, chooseKataProblem(katas));
@@ -28,6 +30,8 @@ export async function readMatch(
   const queue = new Set(
     own.filter(({ path }) => isCode(path, isPython) && !isGeneratedPath(path.slice(folder.length))),
   );
+  const dataFiles = Object.keys(starter).filter(isDataFile);
+  for (const entry of dataFiles.flatMap((name) => all.get(folder + name) ?? [])) queue.add(entry);
   const files: Record<string, string> = {};
   const origins = new Map<string, string>();
   const notes: string[] = [];
@@ -45,6 +49,8 @@ export async function readMatch(
       const { text, assumedEncoding: guess } = decodeText(content);
       if (guess !== undefined) notes.push(`${quote(path)} is not UTF-8: it was read as ${guess}.`);
       origins.set(path, entry.path);
+      files[path] = text;
+      if (isDataFile(path)) continue;
       files[path] = text.replace(relativeSpecifier, (literal, specifier: string) => {
         const target = posix.join(posix.dirname(entry.path), specifier);
         const imported = findImport(target);
@@ -68,18 +74,20 @@ export async function readMatch(
   return { path: folder, files, notes: [...new Set(notes)], origins, ...(kata !== undefined && { kata }) };
 }
 
+const isImportable = (path: string): boolean => isCode(path) || isDataFile(path);
+
 type ImportFinder = (target: string) => { file: FileEntry; isExact: boolean } | undefined;
 
 /** Finds the file that an import names. Windows and macOS ignore letter case, so the only match in another case counts. */
 function createImportFinder(all: ReadonlyMap<string, FileEntry>): ImportFinder {
   let byLowerCase: ((path: string) => FileEntry[]) | undefined;
   return (target) => {
-    const candidates = importCandidates(target).filter((path) => isCode(path));
+    const candidates = importCandidates(target).filter(isImportable);
     const [exact] = candidates.flatMap((path) => all.get(path) ?? []);
     if (exact) return { file: exact, isExact: true };
     byLowerCase ??= indexBy([...all.values()], ({ path }) => [path.toLowerCase()]);
     const matches = candidates.map((path) => path.toLowerCase()).map(byLowerCase);
     const [file, rival] = matches.find(({ length }) => length > 0) ?? [];
-    return file && !rival && isCode(file.path) ? { file, isExact: false } : undefined;
+    return file && !rival && isImportable(file.path) ? { file, isExact: false } : undefined;
   };
 }

@@ -30,6 +30,7 @@ import {
   type Work,
 } from './submission.ts';
 import { HandInLimitError } from './unpack.ts';
+import { isDataFile } from '../../domain/files.ts';
 
 /** What is in one student's files. */
 interface Findings {
@@ -58,11 +59,14 @@ export async function readWork(
   const ownFiles = filesByFolder(files, folders);
   const byPath = new Map(files.map((file) => [file.path, file]));
   const code: CodeWork[] = [];
-  for (const match of matches)
-    code.push(await readMatch(match, ownFiles.get(match.folder) ?? [], byPath, quote));
+  for (const match of matches) {
+    const matched = search.katas.find(({ kata }) => kata.slug === match.katas[0]);
+    code.push(await readMatch(match, ownFiles.get(match.folder) ?? [], byPath, quote, matched?.starter));
+  }
   for (const match of programs) code.push(await readProgram(match, ownFiles.get(match.folder) ?? []));
   const exported: Work[] = [];
-  for (const file of containers) {
+  const inCode = new Set(code.flatMap(({ origins }) => [...(origins?.values() ?? [])]));
+  for (const file of containers.filter(({ path }) => !inCode.has(path))) {
     exported.push(...(await readJson(file, search)));
     checkCount('This submission', exported.length, inputLimits.workspaces, 'katas');
   }
@@ -76,7 +80,8 @@ export async function readWork(
     ...code.map((work) => toCandidate(work, 'folder', search.katas, quote)),
     ...exported.map((work) => toCandidate(work, 'export', search.katas, quote)),
   ];
-  const candidates = await addAssembled(named, await readSources(relevant, code), search, quote);
+  const data = relevant.filter(({ path }) => isDataFile(path));
+  const candidates = await addAssembled(named, await readSources(relevant, code), data, search, quote);
   const failures = candidates.filter(({ work }) => work.kata === undefined);
   const byKata = groupBy(candidates, ({ work }) => work.kata);
   byKata.delete(undefined);
@@ -117,6 +122,7 @@ async function readSources(
 async function addAssembled(
   named: readonly WorkCandidate[],
   sources: readonly SubmittedSource[],
+  data: readonly FileEntry[],
   search: SearchOptions,
   quote: Quote,
 ): Promise<WorkCandidate[]> {
@@ -127,7 +133,7 @@ async function addAssembled(
   if (other) return [assemble(other)];
   const [only, another] = sources;
   if (only && !another && wanted.length === 0 && named.every(({ kind }) => kind === 'export'))
-    return [...named, ...(await readOnlySource(only, search, quote)).map(assemble)];
+    return [...named, ...(await readOnlySource(only, data, search, quote)).map(assemble)];
   const used = usedBy(named, search);
   const unused = sources.filter(({ path }) => !used.has(path));
   const present = search.katas.filter(({ kata }) => wanted.some(({ work }) => work.kata === kata.slug));
@@ -135,7 +141,7 @@ async function addAssembled(
   const katas = present.length === 0 && likely.length === 1 ? likely : present;
   const candidates = named.flatMap((one) => withSeparateHandlers(one, unused, search, quote));
   for (const kata of inEveryLanguage(katas))
-    candidates.push(...(await readRenamed(unused, kata, sources, quote)).map(assemble));
+    candidates.push(...(await readRenamed(unused, kata, sources, data, quote)).map(assemble));
   return candidates;
 }
 

@@ -74,6 +74,7 @@ const workOn = ({ kata }: KataFiles, { path }: SubmittedSource): CodeWork => ({
 /** A student's only source file is their solution, whatever its name, if it is clear which kata it is for. */
 export async function readOnlySource(
   source: SubmittedSource,
+  data: readonly FileEntry[],
   { katas: all, otherKatas = [] }: SearchOptions,
   quote: Quote,
 ): Promise<CodeWork[]> {
@@ -95,7 +96,7 @@ export async function readOnlySource(
   }
   const { entry } = only.kata;
   const target = definesAny(source, mainNames(only)) ? entry : (findTarget(source, only) ?? entry);
-  const work = await readAs([{ source, target }], only, [], quote);
+  const work = await readAs([{ source, target }], only, data, quote);
   return [{ ...work, ...(isUnrelated(work.files, only.starter) && { isOtherWork: true }) }];
 }
 
@@ -115,12 +116,13 @@ function findTarget(source: SubmittedSource, { starter }: KataFiles): string | u
 
 /**
  * The solutions of `kata`, in its language, that result if `unused` files take the place of the starter's files that
- * they resemble. `files` are all sources in the hand-in.
+ * they resemble. `files` are all sources in the hand-in, and `data` its JSON files.
  */
 export async function readRenamed(
   unused: readonly SubmittedSource[],
   kata: KataFiles,
   files: readonly SubmittedSource[],
+  data: readonly FileEntry[],
   quote: Quote,
 ): Promise<CodeWork[]> {
   const renamings = unused
@@ -139,7 +141,7 @@ export async function readRenamed(
   const combinations = [...byFolder.values()].flatMap((own) => combine(own, hidesWork));
   const found: CodeWork[] = [];
   for (const combination of combinations.slice(0, inputLimits.revisions))
-    found.push(await readAs(combination, kata, files, quote));
+    found.push(await readAs(combination, kata, [...files, ...data], quote));
   return found;
 }
 
@@ -157,7 +159,7 @@ function combine(renamings: readonly Renaming[], hidesWork: (one: Renaming) => b
 /** Reads the folder of the `renamings` as if their files had the starter's names. */
 async function readAs(
   renamings: readonly Renaming[],
-  { kata: { slug, entry } }: KataFiles,
+  { kata: { slug, entry }, starter }: KataFiles,
   files: readonly FileEntry[],
   quote: Quote,
 ): Promise<CodeWork> {
@@ -170,7 +172,13 @@ async function readAs(
     all.set(folder + target, { ...source, path: folder + target });
   }
   const own = [...all.values()].filter((file) => file.path.startsWith(folder));
-  const work = await readMatch({ folder, katas: [slug], isPython: entry.endsWith('.py') }, own, all, quote);
+  const work = await readMatch(
+    { folder, katas: [slug], isPython: entry.endsWith('.py') },
+    own,
+    all,
+    quote,
+    starter,
+  );
   const origins = new Map(work.origins);
   for (const { source, target } of renamings) origins.set(target, source.path);
   const notes = renamings.map(({ source, target }) => `${quote(source.path)} was graded as \`${target}\`.`);

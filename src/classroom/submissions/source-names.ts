@@ -8,13 +8,19 @@ const pythonDefinition = /^(?:class|def|async def) ([a-zA-Z]\w*)/gm;
 const pythonAssignment = /^(\w+) *=/gm;
 const exportList = /^(?:export|module\.exports *=) *\{([^{}]*)\}/gm;
 
+/** CommonJS: `module.exports = add`, `module.exports = function add` and `exports.add =`. */
+const assignedExport =
+  /^module\.exports *= *(?:(?:async )?function\*? |class )?(?!function|class|async|require|new)([a-zA-Z_]\w*)\b(?! *=>)/gm;
+const exportedProperty = /^(?:module\.)?exports\.(\w+) *=/gm;
+
 const captures = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, capture = '']) => capture);
 
 const listedExports = (text: string): string[] =>
   captures(text, exportList)
     .flatMap((list) => list.match(/\w+/g) ?? [])
-    .filter((word) => word !== 'as' && word !== 'type');
+    .filter((word) => word !== 'as' && word !== 'type')
+    .concat(captures(text, assignedExport), captures(text, exportedProperty));
 
 /** The top-level names in a student's file, in TypeScript, JavaScript or Python. */
 export const definedNames = (text: string): Set<string> =>

@@ -1,4 +1,4 @@
-import type { editor } from 'monaco-editor/editor';
+import type { editor, IDisposable } from 'monaco-editor/editor';
 import type { Files } from '../../domain/files.ts';
 import { findUnsupportedSyntax } from '../../grading/compile/unsupported-syntax.ts';
 import { sameFiles } from '../../browser/storage/records.ts';
@@ -17,7 +17,7 @@ export interface FileModels {
   dispose(): void;
 }
 
-const otherLanguages: Record<string, string> = { '.sql': 'sql', '.py': 'python' };
+const otherLanguages: Record<string, string> = { '.sql': 'sql', '.py': 'python', '.json': 'json' };
 
 /** Creates the models under `file:///<root>/`, so that relative imports between them resolve. */
 export function createFileModels(
@@ -41,6 +41,7 @@ export function createFileModels(
       changes.fire();
     });
     if (language === 'typescript') markUnsupportedSyntax(monaco, model);
+    if (language === 'json') declareJson(monaco, model);
     models.set(path, model);
   };
   const close = (path: string) => {
@@ -89,6 +90,18 @@ function replaceText(monaco: Monaco, model: editor.ITextModel, text: string): vo
   model.pushStackElement();
   model.pushEditOperations([], [{ range, text: change.text }], () => null);
   model.pushStackElement();
+}
+
+/** Monaco's compiler cannot import JSON, but it resolves `./data.json` to a `data.json.ts` that exports the value. */
+function declareJson({ typeChecker }: Monaco, model: editor.ITextModel): void {
+  const declare = (): IDisposable =>
+    typeChecker.addFile(`${model.uri.toString()}.ts`, `const data = ${model.getValue()};\nexport = data;`);
+  let file = declare();
+  model.onDidChangeContent(() => {
+    file.dispose();
+    file = declare();
+  });
+  model.onWillDispose(() => file.dispose());
 }
 
 const markerOwner = 'lockstep';

@@ -73,6 +73,14 @@ function withEditorColours(theme: typeof lightCodeTheme): ThemeRegistration {
   };
 }
 
+/** JSON is an expression of TypeScript, so it needs no grammar of its own. */
+const jsonGrammar = {
+  name: 'json',
+  scopeName: 'source.json',
+  patterns: [{ include: 'source.ts#expression' }],
+  repository: {},
+};
+
 /** Typical code. Tokenising it compiles most of the grammar's regular expressions. */
 const warmUpLines = [
   "import { a, type B } from './a.ts'; // Comment",
@@ -86,7 +94,7 @@ const warmUpLines = [
 /** Creates the highlighter, which does not need Monaco. Resolves to a function that connects the two. */
 export async function prepareThemes(): Promise<(monaco: Monaco) => void> {
   const highlighter = await createHighlighter(withEditorColours);
-  await highlighter.loadLanguage(sqlGrammar);
+  await highlighter.loadLanguage(sqlGrammar, jsonGrammar);
   for (const line of warmUpLines) {
     highlighter.getLanguage('typescript').tokenizeLine2(line, null);
     await new Promise((resolve) => setTimeout(resolve));
@@ -96,6 +104,7 @@ export async function prepareThemes(): Promise<(monaco: Monaco) => void> {
 
 /** Applies the site's Shiki themes to Monaco, and follows switches between light and dark. */
 function applyThemes(monaco: Monaco, highlighter: HighlighterCore): void {
+  monaco.languages.register({ id: 'json' });
   monaco.languages.register({ id: 'sql' });
   monaco.languages.setLanguageConfiguration('sql', {
     comments: { lineComment: '--' },

@@ -1,3 +1,4 @@
+import type { IDisposable } from 'monaco-editor/editor';
 import type { typescriptDefaults } from 'monaco-editor/languages/features/typescript/register';
 import { configureCompiler } from './compiler-options.ts';
 
@@ -11,6 +12,8 @@ export interface Globals {
 export interface TypeChecker {
   /** Checks every file again. On its own, Monaco checks only the file that changed, not those that import it. */
   recheck(): void;
+  /** Adds a file that code can import, and that no editor shows. */
+  addFile(uri: string, text: string): IDisposable;
   /** Syntax errors are always shown. */
   showTypeErrors(isOn: boolean): void;
   /** Stops reporting what only a type annotation would fix. */
@@ -38,6 +41,7 @@ export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChec
   };
   return {
     recheck,
+    addFile: (uri, text) => defaults.addExtraLib(text, uri),
     showTypeErrors(isOn) {
       const options = defaults.getDiagnosticsOptions();
       if (!options.noSemanticValidation === isOn) return;

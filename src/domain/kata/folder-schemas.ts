@@ -48,6 +48,8 @@ export const folderKataSchema = z.object({
   page: z.string().optional(),
   /** The starter files that the suites import even if the solution is in another language. */
   given: z.record(z.string(), z.string()).optional(),
+  /** The names of the starter's JSON files, which the suites may import. */
+  dataFiles: z.array(z.string()).optional(),
   /** Set if Python solves the kata in the sandbox, and not as a program. */
   python: z
     .object({

@@ -19,3 +19,12 @@ export function importedPath(importer: string, specifier: string): string {
   }
   return parts.join('/');
 }
+
+/** Any string that looks like a relative path. A false match is harmless. */
+export const relativeSpecifier = /['"`](\.{1,2}\/[^'"`\n]+)['"`]/g;
+
+/** Every path that the file `importer`, whose code is `text`, may import. */
+export function possibleImports(importer: string, text: string): string[] {
+  const matches = [...text.matchAll(relativeSpecifier)];
+  return matches.flatMap(([, specifier = '']) => importCandidates(importedPath(importer, specifier)));
+}

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CourseError } from '../../domain/course-error.ts';
-import type { Files } from '../../domain/files.ts';
+import { isDataFile, type Files } from '../../domain/files.ts';
 import type { FolderKata, Manifest } from '../../domain/kata/folder-schemas.ts';
 import {
   assembleFolder,
@@ -104,11 +104,13 @@ interface LanguageSettings {
 /** What a folder's runner knows about its kata. */
 export async function folderKata(loaded: LoadedKata, site?: string): Promise<FolderKata> {
   const { bytes, key } = await sealedSuites(loaded);
+  const dataFiles = Object.keys(loaded.starter).filter(isDataFile);
   return {
     kata: loaded.kata,
     ...(site && { page: new URL(`katas/${loaded.kata.slug}/`, site).href }),
     ...(loaded.kata.program && { given: givenFiles(loaded.kata.program, loaded.starter) }),
     ...(needsPythonRuntime(loaded) && (await pythonData(loaded))),
+    ...(dataFiles.length > 0 && { dataFiles }),
     suites: { sealed: Buffer.from(bytes).toString('base64'), key },
     ...(loaded.runnable && { run: await bundleRun(loaded) }),
     rubrics: await folderRubrics(loaded),

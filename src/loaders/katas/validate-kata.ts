@@ -107,7 +107,9 @@ function packageConflicts({ kata }: KataParts): string[] {
   if (!kata?.packages?.length) return [];
   return (['lab', 'program', 'python'] as const)
     .filter((field) => kata[field] !== undefined)
-    .map((field) => `\`kata.json\`: a kata with \`packages\` cannot also have \`${field}\`: remove one of them`);
+    .map(
+      (field) => `\`kata.json\`: a kata with \`packages\` cannot also have \`${field}\`: remove one of them`,
+    );
 }
 
 function entryProblems({ kata, starter, solution }: KataParts): string[] {
@@ -148,7 +150,12 @@ function strayFiles({
     ...strays('solution', solution, isCode, codeRule),
     ...strays('core-solution', coreSolution, isCode, codeRule),
     ...strays('samples', samples, isSample, 'only `*.test.ts` files and JSON data belong there'),
-    ...strays('hidden', hidden, isHidden, 'only `.ts` files, JSON data and `__snapshots__/*.snap` belong there'),
+    ...strays(
+      'hidden',
+      hidden,
+      isHidden,
+      'only `.ts` files, JSON data and `__snapshots__/*.snap` belong there',
+    ),
     ...shadows.map((path) => `\`hidden/${path}\` has the name of a learner’s file: rename it`),
   ];
 }

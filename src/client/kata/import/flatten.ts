@@ -1,4 +1,4 @@
-import type { Files } from '../../../domain/files.ts';
+import { isDataFile, type Files } from '../../../domain/files.ts';
 import { importCandidates, importedPath } from '../../../grading/compile/import-paths.ts';
 import { isValidFileName } from '../state/file-names.ts';
 
@@ -14,7 +14,7 @@ export interface FlatCode {
 const relativeImport = /\b((?:from|import|(?:import|require)\s*\()\s*(['"`]))(\.[^'"`\n]*)(?=\2)/g;
 
 /**
- * The editor has only top-level `.ts` files, but the runner also loads subfolders and JavaScript. This renames each
+ * The editor has only top-level `.ts` and `.json` files, but the runner also loads subfolders and JavaScript. This renames each
  * such file that is imported, and updates the imports. `required` are the names that the hidden tests import.
  */
 export async function flatten(
@@ -32,12 +32,15 @@ export async function flatten(
   }
   const isTaken = (name: string): boolean =>
     [...names.values()].some((other) => other.toLowerCase() === name.toLowerCase());
-  for (const path of paths) if (isValidFileName(path) && !isTaken(path)) names.set(path, path);
+  // A folder may hold other JSON, such as an export, so data comes along only if it is imported.
+  const sources = paths.filter((path) => !isDataFile(path));
+  for (const path of sources) if (isValidFileName(path) && !isTaken(path)) names.set(path, path);
 
   const nameOf = (path: string): string => {
     const [, stem = '', test = ''] = /^(.*?)(\.test)?\.\w+$/.exec(path) ?? [];
+    const extension = isDataFile(path) ? '.json' : `${test}.ts`;
     for (let number = 1; !names.has(path); number += 1) {
-      const name = `${stem.replaceAll(/[^\w-]+/g, '-')}${number > 1 ? `-${String(number)}` : ''}${test}.ts`;
+      const name = `${stem.replaceAll(/[^\w-]+/g, '-')}${number > 1 ? `-${String(number)}` : ''}${extension}`;
       if (!isTaken(name)) names.set(path, name);
     }
     return names.get(path) as string;
@@ -46,15 +49,14 @@ export async function flatten(
   const code: Record<string, string> = {};
   // The loop also visits the files that `nameOf` adds.
   for (const [path, name] of names) {
-    code[name] = (await read(path)).replace(
-      relativeImport,
-      (whole, before: string, _quote, specifier: string) => {
-        const target = resolve(importedPath(path, specifier));
-        if (target === undefined || (nameOf(target) === target && name === path)) return whole;
-        return `${before}./${nameOf(target).replace(/\.ts$/, '')}`;
-      },
-    );
+    code[name] = await read(path);
+    if (isDataFile(path)) continue;
+    code[name] = code[name].replace(relativeImport, (whole, before: string, _quote, specifier: string) => {
+      const target = resolve(importedPath(path, specifier));
+      if (target === undefined || (nameOf(target) === target && name === path)) return whole;
+      return `${before}./${nameOf(target).replace(/\.ts$/, '')}`;
+    });
   }
   const renamed = [...names].filter(([path, name]) => path !== name);
-  return { code, renamed, skipped: paths.filter((path) => !names.has(path)) };
+  return { code, renamed, skipped: sources.filter((path) => !names.has(path)) };
 }

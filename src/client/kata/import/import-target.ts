@@ -6,6 +6,8 @@ export interface ImportTarget {
   kata: Pick<Kata, 'slug' | 'entry' | 'stages'>;
   /** The page's language. Default: TypeScript. */
   language?: PageLanguage;
+  /** The starter's JSON files, which the hidden tests may import. */
+  dataFiles?: readonly string[];
   /** The titles of the course's other katas, by slug. */
   titles: ReadonlyMap<string, string>;
 }

@@ -8,6 +8,7 @@ import { withLineFeeds } from '../../../browser/editor-text.ts';
 import { flatten, type FlatCode } from './flatten.ts';
 import type { FolderEntry } from './folder-entries.ts';
 import { otherKataError, type ImportTarget } from './import-target.ts';
+import { isDataFile } from '../../../domain/files.ts';
 
 /** One kata's folder, as found in what the learner chose. The paths are relative to it. */
 export interface KataFolder {
@@ -96,7 +97,7 @@ async function identify(
 
 /** Reads the learner's code. */
 export async function readCode({ language, files }: KataFolder, target: ImportTarget): Promise<FlatCode> {
-  const { kata, language: own = 'typescript' } = target;
+  const { kata, language: own = 'typescript', dataFiles = [] } = target;
   if (language !== own) {
     const advice = ['typescript', 'python'].includes(language)
       ? `Choose ${languageLabel(language)} beside the kata’s title, and import it there.`
@@ -116,8 +117,9 @@ export async function readCode({ language, files }: KataFolder, target: ImportTa
     checkSize('The code', (size += bytes.length), inputLimits.totalCodeBytes);
     return withLineFeeds(decodeText(bytes).text);
   };
-  const required = [kata.entry, ...kata.stages.flatMap(({ file }) => file ?? [])];
-  const flat = await (isPython ? readModules(paths, read) : flatten(paths, required, read));
+  const required = [kata.entry, ...kata.stages.flatMap(({ file }) => file ?? []), ...dataFiles];
+  const withData = [...paths, ...[...files.keys()].filter(isDataFile)];
+  const flat = await (isPython ? readModules(paths, read) : flatten(withData, required, read));
   if (!(kata.entry in flat.code)) throw new Error(`The folder has no ${kata.entry}, which the tests import.`);
   return flat;
 }

@@ -1,4 +1,4 @@
-import type { Files } from '../../../domain/files.ts';
+import { isSettingsFile, type Files } from '../../../domain/files.ts';
 import type { PageLanguage } from '../../../domain/kata/work-id.ts';
 
 /** Completes “a file whose name …”. */
@@ -24,8 +24,10 @@ export function validateFileName(
   if (language === 'python') {
     if (!/^[a-z_]\w*\.py$/i.test(name))
       return 'Use a name that Python can import: letters, digits and _, then .py.';
-  } else if (!/\.ts$/.test(name)) return 'The name must end in .ts. The file can contain plain JavaScript.';
-  else if (!/^[\w-]+(\.test)?\.ts$/.test(name))
+  } else if (!/\.(ts|json)$/.test(name))
+    return 'The name must end in .ts, or in .json for data. A .ts file can contain plain JavaScript.';
+  else if (isSettingsFile(name)) return `The name ${name} is reserved for a project’s settings.`;
+  else if (!/^[\w-]+\.(test\.ts|ts|json)$/.test(name))
     return 'Use only the letters a to z, digits, - and _, so that the name works on every operating system.';
   const taken = others.find((other) => other.toLowerCase() === name.toLowerCase());
   return taken && `A file named ${taken} already exists.`;

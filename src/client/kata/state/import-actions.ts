@@ -14,6 +14,7 @@ import { languageOf, type PageData } from '../page-data.ts';
 import { reportFoldKey } from '../verdict/stages.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
 import { loaderWithNotice, type Notice, type Notices } from './notices.ts';
+import { isDataFile } from '../../../domain/files.ts';
 
 /** Brings local work into the page. The outcome is shown as a notice. */
 export interface ImportActions {
@@ -41,6 +42,7 @@ export function createImportActions(options: ImportActionsOptions): ImportAction
   const target = {
     kata: data.kata,
     language: languageOf(data),
+    dataFiles: Object.keys(data.starter).filter(isDataFile),
     titles: new Map(data.next.katas.map(({ slug, title }) => [slug, title])),
   };
   const load = loaderWithNotice(notices, 'The import', () => import('../import/read-import.ts'));
