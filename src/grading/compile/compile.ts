@@ -18,6 +18,7 @@ type CompileResult = { modules: Record<string, string> } | { failure: Failure };
  * @throws SyntaxError, usually with a `loc` of `{ line, column }`
  */
 export function compileModule(source: string, path: string): string {
+  if (path.endsWith('.json')) return compileJson(source, path);
   const text = source.replace(/^\uFEFF/, '').replace(/^#!/, '//');
   const options = { disableESTransforms: true, filePath: path };
   const javascript = transform(withPlainArrows(text) + aliasUses(text), {
@@ -30,16 +31,29 @@ export function compileModule(source: string, path: string): string {
   }).code;
 }
 
+/** An invalid file fails only when it is imported, so that an unused `tsconfig.json` with comments does no harm. */
+function compileJson(source: string, path: string): string {
+  const text = source.replace(/^\uFEFF/, '');
+  try {
+    JSON.parse(text);
+    return `module.exports = JSON.parse(${JSON.stringify(text)});`;
+  } catch (error) {
+    const message = `\`${path}\` is not valid JSON: ${(error as Error).message}`;
+    return `throw new SyntaxError(${JSON.stringify(message)});`;
+  }
+}
+
 /** Sucrase does not count `import x = a.x` as a use of `a` and would drop its import. This adds an inert use. */
 const aliasUses = (text: string): string =>
   [...text.matchAll(/\bimport\s+[\w$]+\s*=\s*([a-z_$][\w$]*)\s*\./gi)]
     .map(([, name = '']) => `\n;() => ${name};`)
     .join('');
 
-/** Compiles the TypeScript and JavaScript files of a workspace and skips all others. */
+/** Compiles the TypeScript, JavaScript and JSON files of a workspace and skips all others. */
 export function compileFiles(files: Files): CompileResult {
   const modules: Record<string, string> = {};
   for (const [path, text] of Object.entries(files)) {
+    if (path.endsWith('.json')) modules[path] = compileJson(text, path);
     if (!/\.[cm]?[jt]s$/.test(path)) continue;
     const [unsupported] = findUnsupportedSyntax(text);
     if (unsupported) return { failure: unsupportedFailure(path, unsupported) };

@@ -28,10 +28,19 @@ export interface PythonJob {
   pack?: Uint8Array | string | undefined;
 }
 
+/** Libraries as CommonJS. Each script exports, for each of its specifiers, a function that loads it. */
+export interface JobScripts {
+  /** The packages that the kata declares. */
+  packages?: string | undefined;
+  /** Node's modules (see `node-modules/`). The place where the job runs adds them, if the job uses them. */
+  node?: string | undefined;
+}
+
 /** The engine's input. Plain data, because it is sent through `postMessage` or a pipe. */
 export interface Job {
   /** The submission compiled to CommonJS: path to code. */
   modules: Record<string, string>;
+  scripts?: JobScripts | undefined;
   /** Set if `modules` are stand-ins for a program in another language. */
   program?: ProgramJob | undefined;
   /** Set if `modules` are stand-ins for Python files. */

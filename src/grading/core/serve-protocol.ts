@@ -2,12 +2,13 @@ import type { Files } from '../../domain/files.ts';
 import type { RuntimeName, Limits } from '../../domain/kata/kata.ts';
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
 import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
-import type { Exit, PythonJob } from './runtime.ts';
+import type { Exit, JobScripts, PythonJob } from './runtime.ts';
 
 /** The engine's input for running a learner's server. Plain data, sent through `postMessage` or a pipe. */
 export interface ServeJob {
   /** The submission compiled to CommonJS: path to code. */
   modules: Record<string, string>;
+  scripts?: JobScripts | undefined;
   /** Set if `modules` are stand-ins for Python files. */
   python?: PythonJob | undefined;
   /** CommonJS that exports `serve`; see `loaders/bundles/kata-scripts.ts`. */
@@ -20,7 +21,7 @@ export interface ServeJob {
 }
 
 /** A learner's files, with what it takes to serve them. */
-export interface ServerOptions extends Pick<ServeJob, 'serve' | 'limits' | 'python'> {
+export interface ServerOptions extends Pick<ServeJob, 'serve' | 'limits' | 'python' | 'scripts'> {
   files: Files;
 }
 

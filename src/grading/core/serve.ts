@@ -98,12 +98,12 @@ class SupervisedServer implements Pick<Server, 'send'> {
     if (!this.#endFailure) await this.#run(options);
   }
 
-  async #run({ files, serve, limits, python }: ServerOptions): Promise<void> {
+  async #run({ files, serve, limits, python, scripts }: ServerOptions): Promise<void> {
     const compiled = compileFiles(files);
     if ('failure' in compiled) return this.finish(compiled.failure);
     const limitMs = python ? pythonLoadMs : loadMs;
     this.#stopTimer = setSuspendAwareTimeout(() => this.finish(loadTimeoutFailure(limitMs)), limitMs);
-    const job = { modules: compiled.modules, serve, limits, python };
+    const job = { modules: compiled.modules, serve, limits, python, scripts };
     const onEvent = (event: ServeEvent, send: (message: ServeMessage) => void): void => {
       this.#post = send;
       const failure =

@@ -20,7 +20,7 @@ export function harden(withFetchTypes: boolean): void {
   for (const sample of functionKinds) guardConstructor(Object.getPrototypeOf(sample) as object, roots);
   for (const prototype of overridablePrototypes()) enableOverride(prototype, roots);
   for (const root of roots) freezeDeep(root, frozen);
-  for (const name of lockedNames) lockGlobal(name);
+  for (const name of [...lockedNames, 'globalThis']) lockGlobal(name);
 }
 
 /** The built-ins that learner code must not change, and the global names that it must not rebind. */
@@ -140,6 +140,13 @@ function enableOverride(prototype: object, roots: unknown[]): void {
       },
     });
   }
+}
+
+/** Freezes a module that suites share with learner code. It leaves the built-ins, which a WebContainer must not freeze. */
+export function freezeLibrary<T>(exports: T): T {
+  const roots = builtIns(false).roots as { prototype?: object }[];
+  freezeDeep(exports, new Set(roots.flatMap((root) => [root, root.prototype ?? root])));
+  return exports;
 }
 
 function freezeDeep(value: unknown, seen: Set<object>): void {

@@ -1,6 +1,6 @@
 type Exports = Record<string, unknown>;
 
-/** What a module exports, in the two forms in which importers see it. */
+/** What a module exports, in the forms in which importers see it. */
 export interface ModuleRecord {
   /** The result of `import * as` and `import()`. As in Vitest, a missing export is `undefined`. */
   namespace: Exports;
@@ -8,6 +8,8 @@ export interface ModuleRecord {
   bindings: Exports;
   /** `namespace`, for readers to whom a missing export is a mistake. It reports those that are read. */
   watched?: Exports;
+  /** The `module` of a CommonJS file. `require` returns its exports as they are. */
+  commonJs?: { exports: unknown } | undefined;
 }
 
 /** Is told of each missing export that is read, also if the reader goes on to catch the error. */
@@ -35,15 +37,37 @@ export function addExport({ namespace, bindings }: ModuleRecord, name: string, r
   Object.defineProperty(bindings, name, { get: () => namespace[name], enumerable: true, configurable: true });
 }
 
-/** Adds a file's CommonJS exports (`exports.name = …` or `module.exports = …`). */
+/** Makes CommonJS exports (`exports.name = …` or `module.exports = …`) available to `import`. */
 export function addCommonJsExports(record: ModuleRecord, exports: unknown): void {
-  const isAssigned = exports !== record.bindings;
-  const entries = Object.keys(exports ?? {})
-    .filter((name) => !(name in record.namespace))
-    .map((name): [string, unknown] => [name, (exports as Record<string, unknown>)[name]]);
-  for (const [name, value] of entries) addExport(record, name, () => value);
-  const defaultExport = isAssigned ? exports : Object.fromEntries(entries);
-  if (isAssigned || entries.length > 0) addExport(record, 'default', () => defaultExport);
+  const members = Object(exports) as Exports;
+  // A file that was compiled from an ES module names its own default export.
+  if (members['__esModule'] !== true) addExport(record, 'default', () => exports);
+  if (members !== exports || Array.isArray(exports)) return;
+  for (const name of Object.keys(members)) addExport(record, name, () => members[name]);
+}
+
+/** The record of a package or of one of Node's modules. As in Node, its namespace cannot be changed. */
+export function libraryRecord(specifier: string, exports: unknown): ModuleRecord {
+  const members = Object(exports) as Exports;
+  const isEsModule = members['__esModule'] === true;
+  const namespace = Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as Exports;
+  if (!isEsModule) namespace['default'] = exports;
+  // The getters that are not enumerable include those that explain an unsupported member.
+  for (const [name, { enumerable = false, get }] of Object.entries(
+    Object.getOwnPropertyDescriptors(members),
+  )) {
+    if (name in namespace || !(enumerable || get)) continue;
+    Object.defineProperty(namespace, name, { get: () => members[name], enumerable });
+  }
+  const bindings = new Proxy(Object.freeze(namespace), {
+    get(_target, key): unknown {
+      if (key === '__esModule') return true;
+      if (key in namespace) return Reflect.get(namespace, key);
+      if (key in members || isProbe(key)) return Reflect.get(members, key);
+      throw new TypeError(`\`${specifier}\` has no export \`${String(key)}\`.`);
+    },
+  });
+  return { namespace, bindings, commonJs: isEsModule ? undefined : { exports } };
 }
 
 /** Promises and Vitest look for these on every object. */

@@ -19,8 +19,10 @@ it('loads a file once for each suite', () => {
 
 it.each([
   ['vitest', 'Only tests can import `vitest`'],
-  ['lodash', 'packages are not available'],
-  ['./data.json', 'importing JSON is not supported'],
+  ['lodash', 'not available here: import a workspace file'],
+  ['node:fs/promises', 'import data from a JSON file'],
+  ['url', 'use the globals `URL`'],
+  ['node:zlib', 'use only `assert`'],
   ['./typo', 'Available files: `code.ts`'],
 ])('says why the learner’s code cannot import %s', (name, cause) => {
   expect(() => runSuite("import './code';", environmentOf({ 'code.ts': `import '${name}';` }))).toThrow(

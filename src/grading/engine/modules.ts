@@ -1,8 +1,11 @@
 import { declareField } from '../../kit/sim/node-fields.ts';
 import { findErrorLine } from '../compile/error-line.ts';
 import { importCandidates, importedPath } from '../compile/import-paths.ts';
+import { alternativeToNodeModule } from '../node-modules/names.ts';
 import { tracerName } from '../steps/job.ts';
 import type { EngineHost } from './host.ts';
+import type { Libraries } from './imports/libraries.ts';
+import { globalKeys } from './imports/private-global.ts';
 import { addCommonJsExports, addExport, createRecord } from './module-record.ts';
 import type { ModuleRecord, OnMissingExport } from './module-record.ts';
 
@@ -16,6 +19,8 @@ export interface ModuleEnvironment {
   forSuite: Builtins;
   /** For every workspace file, whatever its name. Excludes Vitest, which learner code could otherwise patch. */
   forCode: Builtins;
+  /** Node's modules and the kata's packages. */
+  libraries?: Libraries;
   compile: EngineHost['compile'];
   /** Replaces the imports that the suite itself takes from a workspace file. */
   wrapImports?: (specifier: string, record: ModuleRecord) => ModuleRecord;
@@ -27,6 +32,8 @@ interface Loader {
   export(name: string, read: () => unknown): void;
   exportAll(specifier: string): void;
   namespace(specifier: string): object;
+  /** The source of a bundle's named and default imports. */
+  bindings(specifier: string): object;
   /** The source of `export { name } from`. */
   reexported(specifier: string): object;
   import(specifier: string): Promise<object>;
@@ -52,21 +59,26 @@ export function evaluateModule(environment: ModuleEnvironment, entry: string, co
       const imported = importFrom(path, name, builtins);
       return wrap && name.startsWith('.') ? wrap(name, imported) : imported;
     };
-    const module = { exports: record.bindings };
-    const require = (name: string): object => importName(name).bindings;
+    const exports = {};
+    const module: { exports: unknown } = { exports };
+    // A file counts as CommonJS until it declares an export, which an ES module does before anything else.
+    record.commonJs = module;
+    const require = (name: string): unknown => {
+      const { commonJs, bindings } = importName(name);
+      return commonJs ? commonJs.exports : bindings;
+    };
     const loader = createLoader(record, importName);
     if (builtins === environment.forSuite) loader.forgetModules = () => loaded.clear();
     // As in Vitest, `this` at the top of a file is the global object.
     compile(environment, path, source).call(globalThis, module, module.exports, require, loader);
-    addCommonJsExports(record, module.exports);
+    if (module.exports !== exports || Reflect.ownKeys(exports).length > 0)
+      addCommonJsExports(record, module.exports);
+    else record.commonJs = undefined;
     return record;
   };
 
   const importFrom = (importer: string, name: string, builtins: Builtins): ModuleRecord => {
-    if (!name.startsWith('.')) {
-      const found = builtin(environment, importer, name, builtins) as Record<string, unknown>;
-      return { namespace: found, bindings: found };
-    }
+    if (!name.startsWith('.')) return importPackage(environment, importer, name, builtins);
     const path = resolveFile(environment.modules, importer, name);
     const record = loaded.get(path) ?? load(path, environment.modules[path] as string, environment.forCode);
     // Only a hidden suite says what a file must export. The learner's own files may look for optional names.
@@ -78,14 +90,19 @@ export function evaluateModule(environment: ModuleEnvironment, entry: string, co
 }
 
 const createLoader = (record: ModuleRecord, importName: (name: string) => ModuleRecord): Loader => ({
-  export: (name, read) => addExport(record, name, read),
+  export(name, read) {
+    record.commonJs = undefined;
+    addExport(record, name, read);
+  },
   exportAll(specifier) {
+    record.commonJs = undefined;
     const { namespace } = importName(specifier);
     for (const name of Object.keys(namespace)) {
       if (name !== 'default') addExport(record, name, () => namespace[name]);
     }
   },
   namespace: (specifier) => importName(specifier).namespace,
+  bindings: (specifier) => importName(specifier).bindings,
   reexported(specifier) {
     const { namespace, watched = namespace } = importName(specifier);
     return watched;
@@ -103,7 +120,7 @@ const withoutInterop = (bundle: string): string =>
   bundle.replaceAll(
     /(\bimport_[\w$]+=)?__toESM\(require\(("[^"]*")\)(?:,1)?\)/g,
     (_, variable: string | undefined, specifier: string) =>
-      variable ? `${variable}require(${specifier})` : `__loader.namespace(${specifier})`,
+      variable ? `${variable}__loader.bindings(${specifier})` : `__loader.namespace(${specifier})`,
   );
 
 /**
@@ -133,9 +150,7 @@ export function compileConfined(environment: ModuleEnvironment, path: string): (
 }
 
 function globalNames(added: object): string[] {
-  const names = Object.keys(added);
-  for (let object: object | null = globalThis; object; object = Reflect.getPrototypeOf(object))
-    names.push(...Object.getOwnPropertyNames(object));
+  const names = [...Object.keys(added), ...globalKeys()].map(String);
   return names.filter((name) => /^[a-z_$][\w$]*$/i.test(name));
 }
 
@@ -156,26 +171,32 @@ function compile(
   }
 }
 
-function builtin(environment: ModuleEnvironment, importer: string, name: string, allowed: Builtins): object {
-  const found = Object.hasOwn(allowed, name) ? allowed[name] : undefined;
-  if (found) return found;
+function importPackage(
+  environment: ModuleEnvironment,
+  importer: string,
+  name: string,
+  builtins: Builtins,
+): ModuleRecord {
+  if (Object.hasOwn(builtins, name)) {
+    const found = builtins[name] as Record<string, unknown>;
+    return { namespace: found, bindings: found };
+  }
   if (Object.hasOwn(environment.forSuite, name)) {
     throw new Error(`Only tests can import \`${name}\`: remove the import from \`${importer}\`.`);
   }
-  throw new Error(
-    `\`${importer}\` imports \`${name}\`, but packages are not available here: import only workspace files, such as \`./name\`.`,
-  );
+  const libraries = environment.libraries?.[builtins === environment.forCode ? 'forCode' : 'forSuite'];
+  const library = libraries?.load(name);
+  if (library) return library;
+  const packages = (libraries?.packageNames() ?? []).map((each) => `\`${each}\``);
+  const orPackages = packages.length > 0 ? `, or one of this kata’s packages: ${packages.join(', ')}` : '';
+  const advice = alternativeToNodeModule(name) ?? `import a workspace file, such as \`./name\`${orPackages}`;
+  throw new Error(`\`${importer}\` imports \`${name}\`, which is not available here: ${advice}.`);
 }
 
 function resolveFile(modules: Readonly<Record<string, string>>, importer: string, name: string): string {
   const path = importedPath(importer, name);
   const found = importCandidates(path).find((candidate) => Object.hasOwn(modules, candidate));
   if (found !== undefined) return found;
-  if (path.endsWith('.json')) {
-    throw new Error(
-      `\`${importer}\` imports \`${name}\`, but importing JSON is not supported here: export the data from a \`.ts\` file.`,
-    );
-  }
   const names = Object.keys(modules).map((file) => `\`${file}\``);
   throw new Error(
     `\`${importer}\` imports \`${name}\`, which does not exist. Available files: ${names.join(', ')}.`,

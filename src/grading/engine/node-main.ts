@@ -26,7 +26,7 @@ import { createProgramChannel } from './program-channel.ts';
 import { runJob } from './run-job.ts';
 import { serveHttp } from './http/serve-http.ts';
 import { sharedRealm } from './shared-realm.ts';
-import { bufferShim } from './buffer-shim.ts';
+import { bufferShim } from './imports/buffer-shim.ts';
 
 interface Envelope {
   secret: string;

@@ -30,6 +30,7 @@ import { toFailure } from './failures/failure.ts';
 import { createDetailsReader } from './failures/failure-details.ts';
 import { confine } from './harden.ts';
 import type { EngineHost, PythonSession } from './host.ts';
+import { createLibraries } from './imports/libraries.ts';
 import { compileConfined, evaluateModule, type Builtins, type ModuleEnvironment } from './modules.ts';
 import { setPortableSort } from './portable-methods.ts';
 import { createRunner, withMissingExport } from './runner.ts';
@@ -92,7 +93,8 @@ export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
     caseOutput.current,
   );
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
-  host.harden(job.stages.some(({ code }) => usesFetchTypes.test(code)));
+  const trustedCode = [...job.stages.map(({ code }) => code), job.scripts?.packages ?? ''];
+  host.harden(trustedCode.some((code) => usesFetchTypes.test(code)));
   wording.python = undefined;
   if (job.python) python = await host.startPython?.(job, sandbox, recorder);
   confine(job.confined === true || python !== undefined);
@@ -129,7 +131,7 @@ const warmUpSuite = `const { describe, expect, it } = require('vitest');
 const { story } = require('lockstep/kit');
 describe('a', () => it('b', story('c', (s) => expect(s.watch('d', { e: () => [{ f: 1 }] }).e()).toEqual([{ f: 1 }]))));`;
 
-/** Node loads these types lazily, which takes 30 ms, so they are frozen only if a suite mentions them. */
+/** Node loads these types lazily, which takes 30 ms, so they are frozen only if a suite or a package mentions them. */
 const usesFetchTypes = /\b(?:Headers|Request|Response)\b/;
 
 const forSuite: Builtins = { vitest, 'lockstep/kit': kit };
@@ -159,6 +161,7 @@ function prepareStage(
     modules: job.modules,
     forSuite: { ...forSuite, ...standIns, ...confined },
     forCode: { ...forCode, ...standIns, ...(recorder && { [tracerPackage]: createTracer(recorder) }) },
+    libraries: createLibraries(job.scripts, host.compile),
     compile: recorder ? rememberingBodies(host.compile) : host.compile,
     onMissingExport: (error: Error): void => {
       stage.missingExport ??= error;

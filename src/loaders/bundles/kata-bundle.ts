@@ -1,6 +1,9 @@
+import { statSync } from 'node:fs';
 import { dirname, join, posix, relative } from 'node:path';
 import { build, type BuildFailure, type BuildOptions, type Message, type Plugin } from 'esbuild';
 import { toPosixPath } from '../../domain/text.ts';
+import { importCandidates } from '../../grading/compile/import-paths.ts';
+import { alternativeToNodeModule, nodeModuleOf } from '../../grading/node-modules/names.ts';
 import { readSourceFile } from '../files/read-source.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 import { collectProblems, folderError } from '../problems.ts';
@@ -88,21 +91,38 @@ function restrictImports(root: string, bundling: KataBundleOptions): Plugin {
     setup({ onResolve }) {
       onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
         if (kind === 'entry-point') return undefined;
-        if (bundling.builtins.includes(path)) return { path, external: true };
+        if (bundling.builtins.includes(path) || nodeModuleOf(path)) return { path, external: true };
         if (!path.startsWith('.')) return { errors: [{ text: unknownPackageMessage(path, bundling) }] };
         const file = posix.join(toPosixPath(relative(root, dirname(importer))), path);
         const learnerPath = bundling.learnerPath(file);
         if (learnerPath !== undefined) return { path: `./${learnerPath}`, external: true };
         if (file.startsWith('..')) return { errors: [{ text: outsideFolderMessage(path, bundling) }] };
-        return undefined;
+        return resolveCommonJs(root, file);
       });
     },
   };
 }
 
-const unknownPackageMessage = (path: string, { kind, builtins, folder }: KataBundleOptions): string =>
-  `a ${kind} cannot import \`${path}\`: it can import ${builtins.map((name) => `\`${name}\``).join(', ')}, ` +
-  `the learner’s files and files in ${folderName(folder)}`;
+/**
+ * Resolves a support file that has CommonJS exports. If esbuild resolved it, the `"type": "module"` in the course's
+ * `package.json` would make it an ES module without exports.
+ */
+async function resolveCommonJs(root: string, file: string): Promise<{ path: string } | undefined> {
+  const candidates = importCandidates(file).map((candidate) => join(root, candidate));
+  const path = candidates.find((candidate) => statSync(candidate, { throwIfNoEntry: false })?.isFile());
+  if (path === undefined) return undefined;
+  // A file that cannot be decoded is reported when it is loaded.
+  const source = await collectProblems([], () => readSourceFile(path));
+  return /\bmodule\.exports\b|\bexports(?:\.\w|\[)/.test(source ?? '') ? { path } : undefined;
+}
+
+function unknownPackageMessage(path: string, { kind, builtins, folder }: KataBundleOptions): string {
+  const names = builtins.map((name) => `\`${name}\``).join(', ');
+  const advice =
+    alternativeToNodeModule(path) ??
+    `it can import ${names}, the learner’s files and files in ${folderName(folder)}. List other packages under \`packages\` in \`kata.json\``;
+  return `a ${kind} cannot import \`${path}\`: ${advice}`;
+}
 
 const outsideFolderMessage = (path: string, { folder }: KataBundleOptions): string =>
   `\`${path}\` is outside ${folderName(folder)}: import a learner’s file as \`./name\`, and keep support files inside that folder`;

@@ -25,8 +25,11 @@ export async function bundleSuitesWith(
     entries,
     builtins: ['vitest', 'lockstep/kit'],
     transform,
-    learnerPath: (path) =>
-      importCandidates(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined,
+    learnerPath: (imported) => {
+      // A suite that came from a `test` folder names the learner's index file as `..`.
+      const path = /^\.\.?\/?$/.test(imported) ? 'index' : imported;
+      return importCandidates(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined;
+    },
   });
   return stages.map((stage) => ({
     id: stage.id,

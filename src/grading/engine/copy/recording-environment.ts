@@ -29,12 +29,13 @@ export function recordingEnvironment(
       vitest: { ...vitest, expect: recordExpect(vitest.expect) },
       'lockstep/kit': recordModule('lockstep/kit', kit, (name) => syntax.devices.has(name)),
     },
-    wrapImports: (specifier, { bindings, namespace }) => {
+    wrapImports: (specifier, { bindings, namespace, commonJs }) => {
       const record = (exports: object) =>
         recordModule(specifier, exports, () => true) as Record<string, unknown>;
       const recordedNamespace = record(namespace);
       return {
         bindings: record(bindings),
+        commonJs: commonJs && { exports: record({ default: commonJs.exports })['default'] },
         // Only reads are recorded, so that a suite can still list the exports.
         namespace: new Proxy(namespace, { get: (_, name): unknown => Reflect.get(recordedNamespace, name) }),
       };

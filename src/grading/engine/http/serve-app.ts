@@ -8,6 +8,7 @@ import { createConsole } from '../console.ts';
 import { toFailure } from '../failures/failure.ts';
 import { confine } from '../harden.ts';
 import type { EngineHost, PythonSession } from '../host.ts';
+import { createLibraries } from '../imports/libraries.ts';
 import { evaluateModule } from '../modules.ts';
 
 /** A learner's server, loaded in this sandbox. */
@@ -66,7 +67,14 @@ function loadApp(sandbox: Sandbox, baseUrl: string): App {
   // A stage's ID seeds Python's randomness, which must differ between servers.
   python?.startStage(String(Math.random()));
   const builtins = { 'lockstep/kit': kit, ...python?.packages };
-  const world = { modules: job.modules, forSuite: builtins, forCode: builtins, compile: host.compile };
+  const libraries = createLibraries(job.scripts, host.compile);
+  const world = {
+    modules: job.modules,
+    forSuite: builtins,
+    forCode: builtins,
+    libraries,
+    compile: host.compile,
+  };
   const { serve } = evaluateModule(world, 'serve.ts', job.serve) as { serve: (baseUrl: string) => unknown };
   const app = serve(baseUrl) as { fetch?: Handler } | undefined;
   const fetch = app?.fetch;
