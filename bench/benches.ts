@@ -20,6 +20,7 @@ export const benches: Record<string, () => Promise<{ default: Bench }>> = {
   'item-histories': () => import('./item-histories.ts'),
   try: () => import('./try.ts'),
   'lab-baseline': () => import('./lab-baseline.ts'),
+  'kata-baseline': () => import('./kata-baseline.ts'),
   page: () => import('./page.ts'),
   sql: () => import('./sql.ts'),
   goals: () => import('./goals.ts'),

@@ -11,6 +11,8 @@ import { licenceNotices, packageOf } from '../loaders/bundles/licence-notices.ts
 import { languageServerNotices, languageServerPackage } from '../loaders/bundles/python-language-server.ts';
 import { pythonLicence } from '../loaders/bundles/python-pack.ts';
 import { packageFolder } from '../loaders/root.ts';
+import { loadKatas } from '../loaders/katas/katas.ts';
+import { publishedPackages } from '../loaders/packages/package-files.ts';
 
 /**
  * Adds the files needed for publishing: the licence notices of all bundled packages (`licences.txt`), and
@@ -30,9 +32,11 @@ export const publishedFiles = (): AstroIntegration => {
         const bundledInBackground = (await backgroundResult('bundledPackages')) ?? [];
         const bundled = [...packages, ...allBundledPackages(), ...bundledInBackground];
         const copied = copiedSoftware(site);
+        const katas = await loadKatas();
+        const declared = await Promise.all(katas.map((kata) => publishedPackages(kata)));
         const notices = await licenceNotices(
           ['LICENSE', ...copied.notices],
-          [...bundled, ...copied.packages],
+          [...bundled, ...copied.packages, ...declared.flat()],
         );
         await writeFile(join(site, 'licences.txt'), notices);
         await writeFile(join(site, '.nojekyll'), '');

@@ -62,3 +62,10 @@ it('reports corrupt suites and a missing engine when they are needed', async () 
   await expect(folder.suites()).rejects.toThrow('are corrupt');
   await expect(folder.engine()).rejects.toThrow('`.lockstep/engine.cjs` is missing');
 });
+
+it('reads only the JSON files that the code imports or the starter has', async () => {
+  const needed = { 'lib/a.js': "require('../steps');", 'steps.json': '[1]', 'given.json': '[2]' };
+  const data = JSON.stringify({ kata, suites: { sealed: '', key: '' }, dataFiles: ['given.json'] });
+  const dir = await folderWith({ ...needed, '.lockstep/kata.json': data, 'export.json': '{}' });
+  expect((await readFolder(dir)).files).toEqual(needed);
+});

@@ -4,6 +4,8 @@ import { readFiles } from '../../loaders/files/folder.ts';
 import { itemPath } from '../../loaders/included/built-in.ts';
 import { included, isFromPackage } from '../../loaders/included/included.ts';
 import { root } from '../../loaders/root.ts';
+import { bundledVersions } from '../../loaders/packages/package-bundle.ts';
+import type { Kata } from '../../domain/kata/kata.ts';
 
 /** The files that state the task or decide the grade. Hints, figures, solutions and impostors do neither. */
 const taskFiles = [
@@ -18,7 +20,10 @@ const taskFiles = [
 export async function exerciseFingerprint(dir: string): Promise<string> {
   const files = Object.entries((await readFiles(dir)) ?? {});
   const relevant = files.filter(([path]) => taskFiles.some((pattern) => pattern.test(path)));
-  return fingerprint(Object.fromEntries(relevant));
+  const task = Object.fromEntries(relevant);
+  const kata = JSON.parse(task['kata.json'] ?? '{}') as Kata;
+  for (const version of await bundledVersions({ kata, dir })) task[`node_modules/${version}`] = '';
+  return fingerprint(task);
 }
 
 /** A warning for each included assignment that differs from the version that the list records. */

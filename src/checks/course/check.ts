@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { contentDir } from '../../loaders/course-files.ts';
-import { collectProblems } from '../../loaders/problems.ts';
+import { folderError, collectProblems } from '../../loaders/problems.ts';
 import { checkQuotedNumbers } from '../../loaders/lessons/quoted-numbers.ts';
 import { courseRoot, isCourse } from '../../loaders/root.ts';
 import { CourseError } from '../../domain/course-error.ts';
@@ -34,6 +34,7 @@ import { included } from '../../loaders/included/included.ts';
 import { readScoringFile } from '../../loaders/scoring-file.ts';
 import { changedAssignments } from '../assignments/changed-assignments.ts';
 import { findGiveaways } from '../assignments/giveaways.ts';
+import { packageProblems } from '../../loaders/packages/package-problems.ts';
 
 /**
  * Finds what would fail the build or put an error into a lesson, without building the course. Passes each
@@ -148,12 +149,17 @@ async function checkKataBundles(katas: readonly LoadedKata[], { memoize }: Check
   // Sequential: each run has a watchdog, and concurrent runs would slow each other down.
   for (const kata of katas) {
     await collectProblems(problems, async () => {
+      const unusable = await packageProblems(kata);
+      if (unusable.length > 0)
+        throw folderError(kata.dir, unusable, 'See “Packages” in the guide’s kata reference.');
       const suites = await bundleSuites(kata);
       if (kata.live) await bundleScene(kata);
       if (kata.requests) await bundleServer(kata);
       if (kata.runnable) await bundleRun(kata);
       const { solution, impostors } = kata;
-      await memoize([suites, solution, impostors], () => checkImpostorNames(kata).then(() => 'holds'));
+      await memoize([suites, solution, impostors, kata.kata.packages], () =>
+        checkImpostorNames(kata).then(() => 'holds'),
+      );
     });
   }
   return problems;

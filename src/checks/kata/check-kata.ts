@@ -31,6 +31,9 @@ import { releaseReminders } from '../release-reminders.ts';
 import { lintSuite } from './rules/lint-suite.ts';
 import { startTrials, type Grader } from './trials.ts';
 import { checkTypes } from './rules/typecheck.ts';
+import { packageScript } from '../../loaders/packages/package-bundle.ts';
+import { packageProblems } from '../../loaders/packages/package-problems.ts';
+import { withScripts } from '../../grading/core/job-scripts.ts';
 
 /** `tests` is empty if the suites could not run, or the check was not a full one. */
 export interface KataResult {
@@ -88,6 +91,8 @@ async function checkFiles(
   if (!kata) return undefined;
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
   const cache = await openCache(`kata-check/${kata.kata.slug}`);
+  if (kata.kata.packages?.length && !record('its packages load in the sandbox', await packageProblems(kata)))
+    return undefined;
   let compiles = true;
   if (depth !== 'smoke') {
     if (kata.impostors.length === 0) remind('impostors verify the suites', [noImpostorsMessage]);
@@ -114,10 +119,11 @@ async function checkRuns(
   { depth, engine, limit }: CheckContext,
   recorder: CheckRecorder,
 ): Promise<CatchTableRow[]> {
+  const scripts = { packages: await packageScript(kata) };
   const graderOn =
     (runtime: Runtime): Grader =>
     (request) =>
-      cache.memoize(request, () => limit(() => grade(request, runtime)));
+      cache.memoize([request, scripts], () => limit(() => grade({ ...request, scripts }, runtime)));
   const runtime = createNodeRuntime(engine);
   const fresh = graderOn(runtime);
   if (kata.requests && depth !== 'smoke') {
@@ -125,7 +131,13 @@ async function checkRuns(
     if (server !== undefined)
       recorder.record(
         'the server responds to the prepared requests',
-        await limit(() => checkServer(kata, server, runtime)),
+        await limit(() =>
+          checkServer(
+            kata,
+            server,
+            withScripts(runtime, () => scripts),
+          ),
+        ),
       );
   }
   const { follows } = kata.kata;

@@ -31,6 +31,8 @@ export interface KataData {
   solutionPaths: string[];
   /** Set if the kata has Python. */
   python?: (KataFiles & { declared: Pick<Kata, 'program' | 'python'> }) | undefined;
+  /** The script of the kata's packages, if it declares any. */
+  packages?: string | undefined;
   suites: StageSuite[];
   /** The suites without their private tests, if there are any. */
   publicSuites?: StageSuite[];

@@ -136,7 +136,7 @@ async function gradeFiles(
       run.program ? oneAtATime(() => runHandlersInSandbox(subject.simulator, run, runtime)) : measureRun(run),
     );
   } else {
-    const { starter, solutionPaths, limits, python, suites, publicSuites = [] } = subject;
+    const { starter, solutionPaths, limits, python, packages, suites, publicSuites = [] } = subject;
     const stages = onlyPublic ? publicSuites : suites;
     const request =
       python && isPython(files)
@@ -145,7 +145,7 @@ async function gradeFiles(
             files,
             stages,
           )
-        : { files: toWorkspace(files, starter, solutionPaths), stages, limits };
+        : { files: toWorkspace(files, starter, solutionPaths), stages, limits, scripts: { packages } };
     report = await gradeWorkspace(request, runtime, { everyTest: exercise.weights !== undefined });
   }
   if (!report || report.death?.kind === 'crash')

@@ -17,6 +17,7 @@ import type { LoadedExercise } from '../exercise.ts';
 import { withPython } from '../python-exercise.ts';
 import { toExercises } from '../to-exercises.ts';
 import { autograderFiles, type AutograderData, type KataData } from './autograder-data.ts';
+import { packageScript } from '../../loaders/packages/package-bundle.ts';
 
 /** Gradescope copies the scripts, so each finds the `source` folder from wherever it is. */
 const preamble = `#!/usr/bin/env bash
@@ -79,6 +80,7 @@ export async function gradescopeZip(
   const engine = await bundleEngine('node-script');
   const packages = packagesIn(grader).concat(hasCode ? packagesIn(engine) : []);
   if ('simulator' in data.subject) packages.push(...packagesIn(data.subject.simulator));
+  else if (data.subject.packages) packages.push(...packagesIn(data.subject.packages));
   const ownNotices = python ? ['LICENSE', pythonLicence] : ['LICENSE'];
   return zipSync({
     'setup.sh': executable(setupScript),
@@ -101,6 +103,7 @@ async function kataData(loaded: LoadedKata, hasPrivateTests: boolean): Promise<K
     starter,
     solutionPaths: Object.keys(solution),
     python: python && { ...python, declared: { program: kata.program, python: kata.python } },
+    packages: await packageScript(loaded),
     suites: await bundleSuites(loaded),
     ...(hasPrivateTests && { publicSuites: await bundleSuites({ ...loaded, kata: publicKata(kata) }) }),
   };

@@ -11,10 +11,11 @@ import type { LoadedExercise } from '../exercise.ts';
 import { gradeWorkspace, toPythonRequest, toWorkspace } from './grade-workspace.ts';
 import type { ClassKata } from '../python-exercise.ts';
 import { isPython } from '../submissions/python.ts';
+import { packageScript } from '../../loaders/packages/package-bundle.ts';
 
 export interface KataGrader {
   loaded: LoadedExercise;
-  /** A hash of what all verdicts depend on: the engine, the tests and the starter. */
+  /** A hash of what all verdicts depend on: the engine, the tests, the packages and the starter. */
   standard: string;
   /** A hash of everything that the verdict on these files depends on. */
   keyOf(files: Files): string;
@@ -43,14 +44,27 @@ export async function createKataGrader(
   const { version, limits, python: declared } = loaded.kata;
   const stages = await bundleSuites(loaded);
   const python = loaded.python ? [await pythonVersion(), loaded.python.starter, declared] : [];
-  const common = hash([engine, version, limits, stages, ...(everyTest ? ['every test'] : []), ...python]);
+  const packages = await packageScript(loaded);
+  const common = hash([
+    engine,
+    version,
+    limits,
+    stages,
+    ...(everyTest ? ['every test'] : []),
+    ...python,
+    ...(packages ? [packages] : []),
+  ]);
   const workspaceOf = (files: Files): Files =>
     isPython(files) ? files : toWorkspace(files, loaded.starter, Object.keys(loaded.solution));
   const keyOf = (files: Files): string => hash([common, Object.entries(workspaceOf(files)).sort()]);
   const grade = async (files: Files, othersWaiting = () => false): Promise<Report | undefined> => {
     const options = { everyTest, othersWaiting };
     if (!isPython(files))
-      return gradeWorkspace({ files: workspaceOf(files), stages, limits }, runtime, options);
+      return gradeWorkspace(
+        { files: workspaceOf(files), stages, limits, scripts: { packages } },
+        runtime,
+        options,
+      );
     const withPython = createNodeRuntime(await writeNodeEngine(), { pythonPack: await writePythonPack() });
     return gradeWorkspace(toPythonRequest(loaded, files, stages), withPython, options);
   };

@@ -133,3 +133,14 @@ it.each([
   expect(found?.files['lock.ts']).toContain(`'${expected}'`);
   expect(JSON.stringify(found).includes('another letter case')).toBe(typed !== expected);
 });
+
+it.each(['lock.ts', 'lock.js', 'homework.js'])(
+  'reads the JSON that %s imports, and names other JSON',
+  async (name) => {
+    const code = "const times = require('./data/times');\nmodule.exports = class Lock {};";
+    const [found] = await handIn({ [name]: code, 'data/times.json': '[1]', 'other.json': '[2]' });
+    expect(found?.files).toEqual({ 'lock.ts': code, 'data/times.json': '[1]' });
+    expect(namesIn(found?.notes.at(-1))).toBe('other.json');
+    expect(found?.isOtherWork).toBeUndefined();
+  },
+);

@@ -4,9 +4,10 @@ import { typescriptDefaults } from 'monaco-editor/languages/features/typescript/
 import 'monaco-editor/features/register.all';
 import { once } from '../../domain/once.ts';
 import { configureCompiler } from './compiler-options.ts';
-import { fetchSiteJson } from '../../browser/loading/fetch-file.ts';
+import { fetchFile, fetchSiteJson } from '../../browser/loading/fetch-file.ts';
 import { createTypeChecker, type TypeChecker } from './type-checker.ts';
 import { provideWorkers } from './workers.ts';
+import type { Files } from '../../domain/files.ts';
 
 export type Monaco = typeof monaco & { typeChecker: TypeChecker };
 
@@ -19,8 +20,19 @@ export function setUp(): Monaco {
   return { ...monaco, typeChecker: createTypeChecker(typescriptDefaults) };
 }
 
-/** Gives the compiler the type declarations of Vitest and the kit. */
+/** Gives the compiler the type declarations of Vitest, the kit and the kata's packages. */
 const loadDeclarations = once(async (): Promise<void> => {
-  const files = await fetchSiteJson<Record<string, string>>('/editor/types.json');
+  const [common, ofPackages] = await Promise.all([
+    fetchSiteJson<Files>('/editor/types.json'),
+    fetchPackageTypes(),
+  ]);
+  const files = { ...ofPackages, ...common };
   for (const [path, text] of Object.entries(files)) typescriptDefaults.addExtraLib(text, `file:///${path}`);
 });
+
+async function fetchPackageTypes(): Promise<Files> {
+  const url = document.querySelector<HTMLElement>('[data-package-types]')?.dataset['packageTypes'];
+  if (url === undefined) return {};
+  const file = await fetchFile(url);
+  return JSON.parse(await file.text()) as Files;
+}

@@ -20,6 +20,8 @@ export interface PageData {
   rubric?: Rubric | undefined;
   /** The URL of the encrypted hidden suites, and their key in base64. */
   suite: { url: string; key: string };
+  /** The URL of the script of the kata's packages, if it declares any. */
+  packages?: string;
   /** The URL of the live figure's scene, if the kata has one. */
   scene?: string;
   /** For a server kata: a CommonJS module that exports `serve`, and example requests. */

@@ -62,6 +62,8 @@ export const folderKataSchema = z.object({
     .optional(),
   /** The sealed hidden suites and their key, both in base64. */
   suites: z.object({ sealed: z.string(), key: z.string() }),
+  /** The script of the packages that the kata declares. */
+  packages: z.string().optional(),
   run: runBundleSchema.optional(),
   /** Set for an assignment. Python has its own starter and tests, and any other language has TypeScript's. */
   rubrics: z.object({ typescript: rubricSchema, python: rubricSchema.optional() }).optional(),

@@ -4,14 +4,15 @@ import type { LoadedKata } from '../katas/katas.ts';
 /** The learner's file that an import from `solution/` stands for. */
 export const solutionPath = (path: string): string | undefined => /^solution\/(.+)$/.exec(path)?.[1];
 
-/** Bundles one script in a kata's folder, which may import the kit and the learner's files. Throws a `CourseError`. */
+/** Bundles one script in a kata's folder, which may import the kit, its packages and the learner's files. Throws a `CourseError`. */
 export async function bundleKataScript(
   kata: LoadedKata,
   kind: KataBundleOptions['kind'],
   entry: string,
   learnerPath = solutionPath,
 ): Promise<string> {
-  const options = { kind, folder: '', entries: [entry], builtins: ['lockstep/kit'], learnerPath };
+  const builtins = ['lockstep/kit', ...(kata.kata.packages ?? [])];
+  const options = { kind, folder: '', entries: [entry], builtins, learnerPath };
   const [code = ''] = await bundleKataCode(kata, options);
   return code;
 }

@@ -24,21 +24,24 @@ export async function licenceNotices(
 export const packageOf = (file: string): string | undefined =>
   /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
 
+interface PackageManifest {
+  name?: string;
+  version?: string;
+  /** Old packages have an object. */
+  license?: string | { type?: string };
+  repository?: { url?: string };
+}
+
+const noticeFile = /^((mit-)?licen[cs]e|notice|copying|thirdparty)/i;
+
 /** A package's name, version and licence texts. */
 async function noticeOf(folder: string): Promise<string> {
-  const files = (await readdir(folder)).filter((name) =>
-    /^(licen[cs]e|notice|copying|thirdparty)/i.test(name),
-  );
-  const texts = await Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
-  const {
-    name = basename(folder),
-    version = '',
-    license = '',
-    repository,
-  } = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Record<
-    'name' | 'version' | 'license',
-    string | undefined
-  > & { repository?: { url?: string } };
+  const entries = await readdir(folder, { withFileTypes: true });
+  const files = entries.filter((entry) => !entry.isDirectory() && noticeFile.test(entry.name));
+  const texts = await Promise.all(files.map(({ name }) => readFile(join(folder, name), 'utf8')));
+  const manifest = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as PackageManifest;
+  const { name = basename(folder), version = '', repository } = manifest;
+  const license = typeof manifest.license === 'string' ? manifest.license : (manifest.license?.type ?? '');
   // The Mozilla Public License requires telling recipients where the source code is.
   if (license.startsWith('MPL') && repository?.url) texts.unshift(`Source code: ${repository.url}`);
   texts.push(...(await vendoredNotices(name)));

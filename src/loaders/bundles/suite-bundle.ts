@@ -23,7 +23,7 @@ export async function bundleSuitesWith(
     kind: 'suite',
     folder: 'hidden',
     entries,
-    builtins: ['vitest', 'lockstep/kit'],
+    builtins: ['vitest', 'lockstep/kit', ...(kata.kata.packages ?? [])],
     transform,
     learnerPath: (imported) => {
       // A suite that came from a `test` folder names the learner's index file as `..`.

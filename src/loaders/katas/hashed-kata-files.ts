@@ -3,7 +3,15 @@ import { join } from 'node:path';
 import { hashedName } from '../bundles/hashed-name.ts';
 
 /** The files that a kata's page fetches. They must come from the same build as its key, brief and commentary. */
-const kataFileNames = ['suites.bin', 'live.js', 'solution.json', 'python-solution.json', 'project.json'];
+const kataFileNames = [
+  'suites.bin',
+  'live.js',
+  'solution.json',
+  'python-solution.json',
+  'project.json',
+  'packages.js',
+  'package-types.json',
+];
 
 /** Whether `path` is the unhashed name of one of these files, which no built page requests. */
 export const isUnhashedKataFile = (path: string): boolean =>

@@ -6,11 +6,13 @@ import { writeNodeEngine } from '../bundles/engine-bundle.ts';
 import type { LoadedKata } from './katas.ts';
 import { folderError } from '../problems.ts';
 import { bundleSuites } from '../bundles/suite-bundle.ts';
+import { withPackages } from '../packages/package-bundle.ts';
 
 /** Loads a kata's suites against `files`. The report lists the tests, none of which has run. */
 export async function listTests(loaded: LoadedKata, files: Files): Promise<Report> {
   const request = { files, stages: await bundleSuites(loaded), limits: loaded.kata.limits };
-  return grade({ ...request, stopAtFailure: false, only: null }, createNodeRuntime(await writeNodeEngine()));
+  const runtime = await withPackages(createNodeRuntime(await writeNodeEngine()), loaded);
+  return grade({ ...request, stopAtFailure: false, only: null }, runtime);
 }
 
 /**

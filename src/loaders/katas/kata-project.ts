@@ -26,6 +26,8 @@ import { pythonView } from './python-view.ts';
 import { readAdaptedFile } from '../included/adapt.ts';
 import { creditFor } from '../included/credit.ts';
 import { kataRubric } from './kata-rubric.ts';
+import { declaredVersions, packageScript } from '../packages/package-bundle.ts';
+import { packageFiles } from '../packages/package-files.ts';
 
 /** Whether the kata's Python folder needs the page's runtime. A cluster's nodes use the learner's own Python. */
 export const needsPythonRuntime = (loaded: LoadedKata): boolean =>
@@ -56,12 +58,15 @@ export async function kataProject(loaded: LoadedKata, site?: string): Promise<Fo
         ...(notes && { notes }),
       }),
       [folderPaths.manifest]: jsonFile(manifest),
-      'package.json': packageJson(manifest, runnable),
+      'package.json': packageJson(manifest, runnable, declaredVersions(loaded)),
       '.gitignore': gitignore(ignored),
     };
   };
   const languages: FolderTemplate['languages'] = {
-    typescript: settings('typescript', { ignored: ['node_modules/'] }),
+    typescript: {
+      ...settings('typescript', { ignored: ['node_modules/'] }),
+      ...(await packageFiles(loaded)),
+    },
   };
   for (const language of await programLanguages(loaded)) {
     const project = await languageProject(loaded, language);
@@ -112,6 +117,7 @@ export async function folderKata(loaded: LoadedKata, site?: string): Promise<Fol
     ...(needsPythonRuntime(loaded) && (await pythonData(loaded))),
     ...(dataFiles.length > 0 && { dataFiles }),
     suites: { sealed: Buffer.from(bytes).toString('base64'), key },
+    packages: await packageScript(loaded),
     ...(loaded.runnable && { run: await bundleRun(loaded) }),
     rubrics: await folderRubrics(loaded),
   };

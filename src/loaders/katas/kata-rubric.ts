@@ -16,6 +16,7 @@ import { folderError } from '../problems.ts';
 import { readScoring } from '../scoring-file.ts';
 import { loadKata, type LoadedKata } from './katas.ts';
 import { readPart, readStarter } from './languages.ts';
+import { packageScript } from '../packages/package-bundle.ts';
 
 /** The rubric of a kata, if it is an assignment. With partial credit, this runs the starter, as `grade` does. */
 export async function kataRubric(published: LoadedKata, language: PageLanguage): Promise<Rubric | undefined> {
@@ -72,6 +73,7 @@ async function runSuites(
   const starter: Files = isPython ? await readStarter(loaded, language) : loaded.starter;
   const plain: GradeRequest = {
     stages: await bundleSuites(loaded),
+    scripts: { packages: await packageScript(loaded) },
     limits: loaded.kata.limits,
     stopAtFailure: true,
     ...options,

@@ -40,7 +40,11 @@ const versionOf = (name: string): string =>
 const viteVersion = '7.3.8';
 
 /** The runner needs none of the dependencies. They are for learners who want Vitest's or TypeScript's own tools. */
-export function packageJson({ kata, language, program }: Manifest, runnable = false): string {
+export function packageJson(
+  { kata, language, program }: Manifest,
+  runnable = false,
+  dependencies: Record<string, string> = {},
+): string {
   const runner = `node ${folderPaths.launcher}`;
   const isTypeScript = language === 'typescript';
   return jsonFile({
@@ -53,6 +57,7 @@ export function packageJson({ kata, language, program }: Manifest, runnable = fa
       ...(program ? { conform: `${runner} conform` } : { samples: `${runner} test --samples` }),
       ...(isTypeScript && { types: 'tsc' }),
     },
+    ...(Object.keys(dependencies).length > 0 && { dependencies }),
     ...(isTypeScript && {
       devDependencies: {
         'fast-check': versionOf('fast-check'),
@@ -84,8 +89,9 @@ const debugConfiguration = (name: string, args: readonly string[]) => ({
 
 const prompt = (id: string, description: string) => ({ type: 'promptString', id, description });
 
-export const typescriptFiles: Files = {
-  'tsconfig.json': jsonFile({
+/** The folder's `tsconfig.json`. `paths` and `files` add the declarations of a kata's packages. */
+export const tsconfig = (paths: Record<string, string[]> = {}, files: readonly string[] = []): string =>
+  jsonFile({
     compilerOptions: {
       target: 'ES2023',
       lib: ['ES2023', 'DOM', 'DOM.Iterable'],
@@ -96,11 +102,18 @@ export const typescriptFiles: Files = {
       allowImportingTsExtensions: true,
       skipLibCheck: true,
       noEmit: true,
-      paths: { vitest: ['./.lockstep/types/vitest.d.ts'], 'lockstep/kit': ['./.lockstep/kit/kit.d.ts'] },
+      paths: {
+        vitest: ['./.lockstep/types/vitest.d.ts'],
+        'lockstep/kit': ['./.lockstep/kit/kit.d.ts'],
+        ...paths,
+      },
     },
-    files: ['.lockstep/types/chai.d.ts'],
+    files: ['.lockstep/types/chai.d.ts', ...files],
     include: ['**/*.ts'],
-  }),
+  });
+
+export const typescriptFiles: Files = {
+  'tsconfig.json': tsconfig(),
   '.vscode/launch.json': jsonFile({
     version: '0.2.0',
     configurations: [

@@ -44,6 +44,7 @@ export function projectReadme({ kata, language, page, notes, brief, runnable }: 
       (page ? '' : '\nThat link works while `npm start` serves the course on this computer.'),
     !isProgram &&
       'Where a comment mentions the page’s buttons, _Run_ is `test --samples` and _Submit_ is `test`.',
+    kata.packages?.length && packagesNote(kata.packages),
     isTypeScript &&
       'To run your own tests with Vitest itself, use `npm install` and then `npx vitest`. That needs Node 22.12 or newer.',
     isPython &&
@@ -60,6 +61,9 @@ export function projectReadme({ kata, language, page, notes, brief, runnable }: 
   ];
   return `${sections.filter(Boolean).join('\n\n')}\n`;
 }
+
+const packagesNote = (specifiers: readonly string[]): string =>
+  `You can import ${specifiers.map((name) => `\`${name}\``).join(', ')}. The runner has its own copy, and ignores packages that you install.`;
 
 const sequelNote = ({ kata, files }: NonNullable<Kata['follows']>): string =>
   `This kata continues \`${kata}\`. If you have solved that kata, you can replace ${files.map((file) => `\`${file}\``).join(', ')} with your own code.`;

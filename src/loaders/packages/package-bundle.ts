@@ -9,6 +9,9 @@ import { cachedInBuild } from '../build-cache.ts';
 import { bundleScript, packagesIn } from '../bundles/bundle-script.ts';
 import { folderError } from '../problems.ts';
 import { courseRoot, findPackage } from '../root.ts';
+import { withScripts } from '../../grading/core/job-scripts.ts';
+import type { Runtime } from '../../grading/core/runtime.ts';
+import { nodeSpecifiers } from '../../grading/node-modules/names.ts';
 
 /** The part of a `LoadedKata` that determines its packages. */
 export interface PackageOwner {
@@ -16,10 +19,8 @@ export interface PackageOwner {
   dir: string;
 }
 
-const nodeModuleNames = ['assert', 'buffer', 'crypto', 'events', 'path', 'timers/promises'];
-
 /**
- * The script of a kata's packages, for a job's `packages`; `undefined` if it declares none. Throws a `CourseError`
+ * The script of a kata's packages, for a job's `scripts`; `undefined` if it declares none. Throws a `CourseError`
  * that says why each unusable package cannot be bundled.
  */
 export const packageScript = cachedInBuild(async (owner: PackageOwner): Promise<string | undefined> => {
@@ -33,6 +34,15 @@ export const packageScript = cachedInBuild(async (owner: PackageOwner): Promise<
   const problems = separate.flatMap((each) => ('problem' in each ? [each.problem] : []));
   throw folderError(owner.dir, problems, `Then run \`npm run kata -- check ${slug}\`.`);
 });
+
+/** Makes `runtime` give a kata's packages to each job. */
+export async function withPackages<Wrapped extends Runtime>(
+  runtime: Wrapped,
+  owner: PackageOwner,
+): Promise<Wrapped> {
+  const packages = await packageScript(owner);
+  return packages === undefined ? runtime : withScripts(runtime, () => ({ packages }));
+}
 
 /** Packages are resolved from the kata's folder, as Node does. A kata outside the course can also use the course's. */
 export function resolutionFolder({ kata, dir }: PackageOwner): string {
@@ -90,7 +100,7 @@ export async function bundlePackages(
       supported: { 'dynamic-import': false },
       // Without `global`, Lodash falls back to `Function('return this')`, which the sandbox forbids.
       define: { 'process.env.NODE_ENV': '"development"', global: 'globalThis' },
-      external: nodeModuleNames.flatMap((name) => [name, `node:${name}`]),
+      external: [...nodeSpecifiers],
       logLevel: 'silent',
       plugins: [resolveAsImport],
     });

@@ -1,6 +1,7 @@
 /** The messages between the runner and a node process, over Node's IPC channel. */
 import type { ProgramJob } from '../../grading/programs/program-under-test.ts';
 import type { NodeStatus } from './definition.ts';
+import type { JobScripts } from '../../grading/core/runtime.ts';
 
 export interface NodeJob {
   id: string;
@@ -10,6 +11,8 @@ export interface NodeJob {
   code: string;
   /** What `code` imports, compiled to CommonJS: path to code. */
   modules: Record<string, string>;
+  /** The packages that the kata declares. */
+  scripts?: JobScripts | undefined;
   /** Set if `modules` are stand-ins for a program, which is attached to the process. */
   program?: ProgramJob | undefined;
   /** The file that holds the node's storage. */

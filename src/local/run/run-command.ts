@@ -39,9 +39,10 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
   if (starter && isUnchanged(folder.files, starter)) console.log(style.yellow(starterWarning));
   const program = await programOf(folder);
   const files = withoutTests(folder.files);
+  const scripts = { packages: folder.packages };
   if (!run.cluster) {
     const engine = await folder.engine();
-    const own = { files, serve: run.code, limits: kata.limits };
+    const own = { files, serve: run.code, limits: kata.limits, scripts };
     const server = isSandboxedPython(manifest)
       ? pythonServer(kata, folder.given ?? {}, own, await folder.pythonPack())
       : own;
@@ -51,7 +52,7 @@ export async function runCommand(open: OpenFolder, options: LocalOptions): Promi
   const code = program ? await prepareStandIns(program) : { modules: compile(files) };
   await runCluster({
     launch: { folder: folder.dir, script: await folder.node(), program: program?.program.run },
-    job: { ...code, code: run.code, nodes: run.cluster.nodes.slice(0, Number(nodes)) },
+    job: { ...code, scripts, code: run.code, nodes: run.cluster.nodes.slice(0, Number(nodes)) },
     examples: run.cluster.examples,
     port: Number(port),
     fresh,

@@ -48,6 +48,7 @@ export async function gradeFolder(
   const request: GradeRequest = {
     files: gradedFiles(samples ? 'run' : 'submit', files),
     stages: suites.filter((suite) => stages.some(({ id }) => id === suite.id)),
+    scripts: { packages: folder.packages },
     limits: folder.kata.limits,
     stopAtFailure: !samples,
     ...(usesHidden && { hiddenSuites: await folder.suites() }),

@@ -23,6 +23,7 @@ import type { Files } from '../../../domain/files.ts';
 import { createPool, type Pool } from '../../../grading/runtimes/node/pool.ts';
 import { createMutantGrader, type MutantGrader } from './mutant-grader.ts';
 import { isReviewedSurvivor } from './survivors.ts';
+import { withPackages } from '../../../loaders/packages/package-bundle.ts';
 
 /**
  * Grades the solution in Stryker's sandbox, which is the working directory. The instrumented code contains
@@ -53,7 +54,8 @@ class EngineRunner implements TestRunner {
     const stages = await bundleSuites({ ...original, solution });
     const pool = createPool(await writeNodeEngine());
     const request = { files: withActiveMutant(solution, undefined), stages, limits: original.kata.limits };
-    this.#ready = { original, solution, pool, grader: await createMutantGrader(request, pool) };
+    const grader = await createMutantGrader(request, await withPackages(pool, original));
+    this.#ready = { original, solution, pool, grader };
   }
 
   dryRun(): Promise<DryRunResult> {

@@ -8,20 +8,24 @@ import { readFiles } from '../../../loaders/files/folder.ts';
 import type { LoadedKata } from '../../../loaders/katas/katas.ts';
 import { codeTokens } from './code-tokens.ts';
 import { parse, parseSuites } from './prose.ts';
+import { bundledVersions } from '../../../loaders/packages/package-bundle.ts';
 
-/** A hash of what decides which mutants die: the code of the solution and of the suites, and the stages. */
+/** A hash of what decides which mutants die: the code of the solution and of the suites, the stages and the packages. */
 export async function fingerprint(kata: LoadedKata): Promise<string> {
-  return fingerprintOf(kata, (await readFiles(join(kata.dir, 'hidden'))) ?? {});
+  const hidden = (await readFiles(join(kata.dir, 'hidden'))) ?? {};
+  return fingerprintOf(kata, hidden, await bundledVersions(kata));
 }
 
 /** The fingerprint of a kata whose `hidden/` folder has the files `hidden`. */
 export function fingerprintOf(
   { kata, starter, solution }: Pick<LoadedKata, 'kata' | 'starter' | 'solution'>,
   hidden: Files,
+  packageVersions: readonly string[] = [],
 ): string {
   const codeOf = (path: string, text = ''): string => JSON.stringify(codeTokens(parse(path, text)));
   const { trees, isProse } = parseSuites(withoutJavaScriptTags(hidden));
   const lines = [
+    ...packageVersions.map((version) => `package ${version}`),
     ...kata.stages.map((stage) => `stage ${suitesOf(stage).join(' ')}`),
     ...Object.entries(solution).map(([path, text]) => {
       const code = codeOf(path, text);
@@ -51,7 +55,7 @@ async function legacyFingerprint(kata: LoadedKata): Promise<string> {
   const options = { loader: 'ts', minifyWhitespace: true, legalComments: 'none', charset: 'utf8' } as const;
   const hash = createHash('sha256');
   for (const [path, text] of Object.entries(kata.solution).sort()) {
-    hash.update(path).update((await transform(text, options)).code);
+    hash.update(path).update(path.endsWith('.json') ? text : (await transform(text, options)).code);
   }
   for (const { id, code } of await bundleSuitesWith(kata, String)) hash.update(id).update(code);
   return hash.digest('hex').slice(0, 16);

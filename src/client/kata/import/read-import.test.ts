@@ -174,3 +174,20 @@ it('tells reports, exports and single source files apart', async () => {
   expect(await recogniseFile('{"format":"lockstep"}', 'lockstep-report.json')).toHaveProperty('export');
   await expect(recogniseFile('', 'cache.ts')).rejects.toThrow('whole folder');
 });
+
+it('brings the JSON files that the code imports, and leaves their text alone', async () => {
+  const zip = zipOf({
+    'cache.ts': "const sizes = require('./data/sizes');",
+    'data/sizes.json': `["from '../cache'"]`,
+    'export.json': '{}',
+    'package.json': '{}',
+  });
+  expect(await importZip(zip)).toEqual({
+    code: {
+      'cache.ts': "const sizes = require('./data-sizes.json');",
+      'data-sizes.json': `["from '../cache'"]`,
+    },
+    renamed: [['data/sizes.json', 'data-sizes.json']],
+    skipped: [],
+  });
+});

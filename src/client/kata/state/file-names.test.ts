@@ -4,6 +4,8 @@ import { validateFileName, renameFile, withExtension } from './file-names.ts';
 it.each([
   ['cache', undefined],
   [' cache.test ', undefined],
+  ['sizes.json', undefined],
+  ['package.json', 'reserved'],
   ['', 'Enter a file name'],
   ['lib/cache', 'Folders are not supported'],
   ['cache.js', 'end in .ts'],

@@ -6,7 +6,6 @@ import { fetchFile } from '../../../browser/loading/fetch-file.ts';
 import type { Source } from '../../../figures/live/source.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import { playScene } from '../../../grading/core/scene.ts';
-import { workerRuntime } from '../../../grading/runtimes/site.ts';
 import { jsonItem } from '../../../browser/storage/stored-item.ts';
 import { isBoolean, persistedSignal } from '../../ui/persisted-signal.ts';
 import type { PageData } from '../page-data.ts';
@@ -34,7 +33,7 @@ export function createLiveFigure(
   url: string,
   { kata, starter }: PageData,
   session: ReadonlySignal<AutosaveSession>,
-  loadRuntime: () => Runtime | Promise<Runtime> = workerRuntime,
+  loadRuntime: () => Runtime | Promise<Runtime>,
 ): LiveFigure {
   const loadScene = once(async () => (await fetchFile(url)).text());
   // Prefetch while the network is up and the host still has this version of the scene.

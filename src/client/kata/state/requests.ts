@@ -8,6 +8,7 @@ import { gradedFiles } from '../../../grading/verdict/submission.ts';
 import type { Python } from './python.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
+import type { KataPackages } from './packages.ts';
 
 /** The request console of a server kata. It serves the learner's current code, without tests. */
 export function openRequests(
@@ -16,12 +17,17 @@ export function openRequests(
   { session }: CodeState,
   runtimes: Runtimes,
   python: Python | undefined,
+  packages: KataPackages | undefined,
 ): RequestConsole {
+  const placeOf: Runtimes['place'] = (name) => {
+    const runtime = python?.server ?? runtimes.place(name);
+    return runtime && packages ? packages.addTo(runtime) : runtime;
+  };
   const options = {
     serve: code,
     limits,
     files: computed(() => gradedFiles('submit', session.value.files)),
-    placeOf: python ? () => python.server : runtimes.place,
+    placeOf,
   };
   const opened = openRequestConsole(requests, options, python !== undefined);
   const { draft } = opened;

@@ -4,11 +4,9 @@ import type { Kata } from '../../../domain/kata/kata.ts';
 import { createLimiter } from '../../../domain/limiter.ts';
 import type { TestReport } from '../../../domain/report.ts';
 import type { Bookmark, NoRecording, Recording } from '../../../domain/steps/recording.ts';
-import type { StageSuite } from '../../../grading/core/runtime.ts';
-import { workerRuntime } from '../../../grading/runtimes/site.ts';
+import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
 import type { GradeKind } from '../../../grading/verdict/submission.ts';
 import { requestFor } from '../verdict/grader.ts';
-import type { Python } from './python.ts';
 
 /** A test to step through. */
 export interface KataStepsRequest {
@@ -42,7 +40,7 @@ export function createStepRecorder(
   { limits }: Kata,
   { autosave }: CodeState,
   hiddenSuites: () => Promise<StageSuite[]>,
-  python: Python | undefined,
+  loadRuntime: () => Runtime | Promise<Runtime>,
 ): KataStepRecorder {
   // Each open failure with an endless loop asks for a recording, and the stepper then asks for the same one.
   const limit = createLimiter(1);
@@ -56,7 +54,7 @@ export function createStepRecorder(
 
       const { recordSteps } = await loadRecorder();
       const graded = await requestFor(kind, files, { limits, hiddenSuites }, test);
-      const runtime = python ? await python.load() : workerRuntime();
+      const runtime = await loadRuntime();
       const request = { ...graded, suites: graded.stages, test, failure, event, call, bookmark };
       const recording = await recordSteps(request, runtime, signal);
       if ('reason' in recording) return recording;

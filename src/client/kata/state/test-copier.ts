@@ -7,13 +7,11 @@ import {
   type CopyRequest,
   type NoCopy,
 } from '../../../grading/core/copy-as-test.ts';
-import type { StageSuite } from '../../../grading/core/runtime.ts';
-import { workerRuntime } from '../../../grading/runtimes/site.ts';
+import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
 import { fetchFile } from '../../../browser/loading/fetch-file.ts';
 import type { PageData } from '../page-data.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
 import { createLimiter } from '../../../domain/limiter.ts';
-import type { Python } from './python.ts';
 
 /** Turns failed hidden tests into tests of the learner's own. */
 export interface TestCopier {
@@ -32,9 +30,9 @@ export function createTestCopier(
   data: PageData,
   { autosave }: CodeState,
   hiddenSuites: () => Promise<StageSuite[]>,
-  python: Python | undefined,
+  loadRuntime: () => Runtime | Promise<Runtime>,
 ): TestCopier {
-  const isPython = python !== undefined;
+  const isPython = data.python !== undefined;
   const loadSolution = once(async () => {
     if (!data.solution) return undefined;
     const response = await fetchFile(data.solution.url);
@@ -51,7 +49,7 @@ export function createTestCopier(
         if (isPython && data.kata.program) return noSimulator;
         const { files } = autosave.session;
         const request = { test, files, loadSolution, suites: await hiddenSuites(), limits: data.kata.limits };
-        const runtime = python ? await python.load() : workerRuntime();
+        const runtime = await loadRuntime();
         return copyAsTest({ ...request, isPython }, runtime, signal);
       }),
     add(source) {

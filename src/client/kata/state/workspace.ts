@@ -44,6 +44,7 @@ import { openKataStorage } from './kata-storage.ts';
 import { createProjectDownload, fetchFolder } from './download-project.ts';
 import type { CodeState } from '../../../browser/autosave/code.ts';
 import { openVerdicts, type Verdicts } from './verdicts.ts';
+import { openPackages } from './packages.ts';
 
 /** The state and actions of a kata's page, which the views render and call. */
 export interface Workspace {
@@ -101,6 +102,8 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const language = languageOf(data);
   const work = workIdOf(data);
   const python = data.python && openPython(kata, data.python, data.starter);
+  const packages = data.packages === undefined ? undefined : openPackages(data.packages);
+  const loadWorker = python?.load ?? packages?.loadWorker ?? workerRuntime;
   const notices = createNotices();
   const channel = openTabsChannel(kata.slug);
   const storage = await openKataStorage(data, channel);
@@ -134,6 +137,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     if (python) python.preload();
     else workerRuntime().warm();
     hiddenSuites().catch(() => undefined);
+    packages?.load().catch(() => undefined);
   });
   const titles = new Map(kata.stages.map(({ id, title }) => [id, title]));
   const verdicts = openVerdicts({
@@ -144,6 +148,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     language,
     chooseRuntime: python?.load ?? runtimes.choose,
     hiddenSuites,
+    loadScripts: packages?.load,
     now: Date.now,
     results,
     store,
@@ -176,9 +181,8 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     work,
     python,
     derived,
-    live:
-      data.scene === undefined ? undefined : createLiveFigure(data.scene, data, code.session, python?.load),
-    requests: data.server && openRequests(data.server, kata, code, runtimes, python),
+    live: data.scene === undefined ? undefined : createLiveFigure(data.scene, data, code.session, loadWorker),
+    requests: data.server && openRequests(data.server, kata, code, runtimes, python, packages),
     code,
     verdicts,
     runtimes,
@@ -186,8 +190,8 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     notices,
     history: createHistory(data, store, code, notices),
     fileActions: createFileActions(data, code, layout.activeFile, notices),
-    testCopier: createTestCopier(data, code, hiddenSuites, python),
-    recordSteps: createStepRecorder(kata, code, hiddenSuites, python),
+    testCopier: createTestCopier(data, code, hiddenSuites, loadWorker),
+    recordSteps: createStepRecorder(kata, code, hiddenSuites, loadWorker),
     exportActions,
     imports: createImportActions({ data, code, layout, notices, importExport: exportActions.importAll }),
     languages: (data.languages ?? []).filter((each) => each !== language),

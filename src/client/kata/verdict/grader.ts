@@ -4,7 +4,7 @@ import type { Report } from '../../../domain/report.ts';
 import type { grade, GradeRequest } from '../../../grading/core/grade.ts';
 import type { RunEvent } from '../../../grading/core/events.ts';
 import { emptyReport, reduce } from '../../../grading/core/reduce.ts';
-import type { Runtime, StageSuite } from '../../../grading/core/runtime.ts';
+import type { JobScripts, Runtime, StageSuite } from '../../../grading/core/runtime.ts';
 import type { KataVerdict } from '../../../browser/storage/records.ts';
 import { fingerprint } from '../../../domain/fingerprint.ts';
 import { formatPublicPoints, publicPoints } from '../../../domain/scoring/public-points.ts';
@@ -26,6 +26,8 @@ export interface GraderOptions {
   chooseRuntime: (run: AbortSignal) => Runtime | Promise<Runtime>;
   /** Rejects with a message for the learner. */
   hiddenSuites: () => Promise<StageSuite[]>;
+  /** Only for a kata with packages. Rejects with a message for the learner. */
+  loadScripts?: (() => Promise<JobScripts>) | undefined;
   now: () => number;
   /** Receives the partial report after each event. */
   onReport: (report: Report, event: RunEvent) => void;
@@ -34,7 +36,7 @@ export interface GraderOptions {
 interface Grader {
   /**
    * `only` limits the run to one test. Resolves to undefined if the run was stopped. Rejects only if the hidden
-   * suites or the runtime cannot be loaded.
+   * suites, the packages or the runtime cannot be loaded.
    */
   grade(kind: GradeKind, files: Files, only?: TestSelection): Promise<KataVerdict | undefined>;
   stop(): void;
@@ -49,11 +51,12 @@ export function createGrader(options: GraderOptions): Grader {
       const run = new AbortController();
       current = run;
       const request = await requestFor(kind, files, options, only);
+      const scripts = options.loadScripts && (await options.loadScripts());
       const runtime = await options.chooseRuntime(run.signal);
       if (run.signal.aborted) return undefined;
       const everyStage = kind === 'submit' && options.rubric?.weights !== undefined;
       const report = await options.grade(
-        { ...request, everyStage },
+        { ...request, everyStage, scripts },
         runtime,
         trackReport(options.onReport, run.signal),
         run.signal,

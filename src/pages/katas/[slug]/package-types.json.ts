@@ -1,0 +1,9 @@
+import type { APIRoute } from 'astro';
+import { kataPaths } from '../../../components/kata/kata-paths.ts';
+import { packageTypes, typesIn } from '../../../loaders/packages/package-types.ts';
+
+export const getStaticPaths = () => kataPaths(({ kata }) => Boolean(kata.packages?.length));
+
+/** The declarations of a kata's packages, for the editor: path to text. */
+export const GET: APIRoute = async ({ props }) =>
+  Response.json(typesIn('node_modules', await packageTypes(props.loaded)));
