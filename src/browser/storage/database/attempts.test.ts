@@ -71,7 +71,7 @@ it('journals, reports and retries a write that hangs', async () => {
   // The write that was given up has been rolled back.
   expect((await database.readResults('lru')).passed).toEqual([]);
   retry();
-  await vi.waitFor(() => expect(local.length).toBe(0));
+  await expect.poll(() => local.length).toBe(0);
   expect((await database.readResults('lru')).passed).toEqual(['first']);
   expect(problems.at(-1)).toBeUndefined();
 });
@@ -117,7 +117,9 @@ it('finishes a read when the page is shown again, and holds no transaction meanw
   await store.updateResults('lru', pass('first'));
   const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
   const reading = store.readResults('lru');
-  await vi.waitFor(() => transactions.mock.calls.length > 0);
+  // Only microtasks pass, so the transaction has begun and cannot have finished.
+  for (let microtask = 0; microtask < 50; microtask += 1) await Promise.resolve();
+  expect(transactions).toHaveBeenCalledTimes(1);
   suspendAttempts();
   const late = store.readResults('lru');
   for (let task = 0; task < 20; task += 1) await nextTask();

@@ -78,7 +78,7 @@ test('starting over is one step for the drawing and the code, and a new change e
   tab.add('db');
   tab.type('a');
   tab.replace(start, 'reset');
-  await vi.waitFor(() => expect(tab.state()).toBe('users: '));
+  await expect.poll(() => tab.state()).toBe('users: ');
   tab.history.undo?.();
   expect(tab.state()).toBe('users db: a');
   tab.add('cache');
