@@ -9,17 +9,18 @@ const { executablePath, args, env } = await findBrowser();
 // Playwright's workers load this file too, and inherit the variable.
 const port = Number((process.env['LOCKSTEP_TEST_PORT'] ??= String(await freePort())));
 
-const anyTag = /@journey|@main|@slow|@other-browser/;
+const anyTag = /@journey|@main|@engine|@slow|@other-browser/;
 
 /** Browser tests against the built site, as a learner gets it. */
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
-  // A tag in a test's title chooses its project. `npm test` runs the journeys, and `.ci/run` the first three projects.
+  // A tag in a test's title chooses its project. `.ci/run` runs the first three, and the fourth after a change to the engine.
   projects: [
     { name: 'journeys', grep: /@journey/ },
     { name: 'main', grep: /@main/ },
     { name: 'guarantees', grepInvert: anyTag, testMatch: guaranteeSpecs },
+    { name: 'equal-verdicts', grep: /@engine/ },
     { name: 'browser', grepInvert: anyTag, testIgnore: guaranteeSpecs },
     { name: 'other-browsers', grep: /@other-browser/ },
     { name: 'slow', grep: /@slow/ },

@@ -1,5 +1,7 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { guaranteeTests } from './.ci/guarantees.ts';
+import { slowUnitTests } from './.ci/slow-unit-tests.ts';
 import { edgeTag, javascriptTag } from './src/domain/kata/core-tests.ts';
 import { sourceEncoding } from './src/integrations/source-encoding.ts';
 import { kataTarget } from './src/integrations/kata-target.ts';
@@ -14,8 +16,8 @@ const languages = [
   '{src/local,content/tests}/languages/*.slow.test.ts',
   'content/tests/run/python-*.slow.test.ts',
 ];
-/** These run the solutions that `kata check --smoke` does not: those in Python, and those of challenges. */
-const references = ['content/tests/references/*.slow.test.ts'];
+/** These run the references and impostors, after an engine has changed. */
+const engines = ['content/tests/engines/*.slow.test.ts'];
 /** These replace globals or modules, keep state in modules, or measure their process. Other files share processes. */
 const isolated = [
   'src/{browser,client,figures,grading/runtimes/webcontainer}/**/*.test.ts',
@@ -26,16 +28,17 @@ const project = (
   name: string,
   include: string[],
   exclude: string[],
-  isolate = true,
+  options: TestProjectInlineConfiguration['test'] = {},
 ): TestProjectInlineConfiguration => ({
   test: {
     name,
     include,
     exclude: ['src/cli/templates/kata/**', ...exclude],
-    isolate,
     testTimeout,
+    expect: { poll: { timeout: testTimeout / 4 } },
     // Node loads the lab's engine itself: through Vitest's getters for imports it is several times slower.
     server: { deps: { external: [/src\/lab\/engine\//] } },
+    ...options,
   },
 });
 
@@ -44,11 +47,12 @@ export default defineConfig({
     // Vitest would leave one core idle, which is half of a small machine.
     maxWorkers: '100%',
     projects: [
-      project('unit', [`${folders}/**/*.test.ts`], [slow, ...isolated], false),
-      project('unit-isolated', isolated, [slow]),
+      project('unit', [`${folders}/**/*.test.ts`], [slow, ...isolated, ...slowUnitTests], { isolate: false }),
+      project('unit-isolated', isolated, [slow, ...slowUnitTests]),
+      project('unit-slow', slowUnitTests, []),
       project('guarantees', guaranteeTests, []),
-      project('references', references, []),
-      project('integration', [slow], [...guaranteeTests, ...references, ...languages]),
+      project('engines', engines, [], { testTimeout: 600_000, maxConcurrency: availableParallelism() }),
+      project('integration', [slow], [...guaranteeTests, ...engines, ...languages]),
       project('languages', languages, []),
       // The katas' suites under plain Vitest. `kata check` runs them with Lockstep's engine.
       {

@@ -32,33 +32,39 @@ it('checks only the kata that has changed', () => {
 
 it('proves a changed challenge in full with --all', () => {
   const { parts } = planFor(['content/challenges/chat/workload.ts'], none, true);
-  expect(parts.at(-1)?.commands.join()).toMatch(/challenge check --strict "chat"$/);
+  expect(parts.find(({ name }) => name === 'challenges')?.commands.join()).toMatch(
+    /challenge check --strict "chat"$/,
+  );
 });
 
 const sources = globSync('src/**/*.{ts,py}').map(toPosixPath);
 const real = findImporters(sources, (file) => readFileSync(file, 'utf8'));
 
 it.each([
-  ['src/kit/story.ts', 'every-kata'],
-  ['src/grading/python/lockstep_bridge/calls.py', 'every-kata'],
-  ['src/lab/challenge/judge.ts', 'every-challenge'],
-  ['src/lab/handlers/stores/session.ts', 'every-challenge'],
-  ['src/kit/random.ts', 'every-challenge'],
-  ['src/grading/core/handler-run.ts', 'every-challenge'],
-  ['src/grading/engine/portable-methods.ts', 'every-challenge'],
-])('after a change to %s, runs %s or says that it has not', (file, name) => {
-  expect(planFor([file], real).leftOut).toContain(name);
-  expect(planFor([file], real, true).parts).toContainEqual(expect.objectContaining({ name }));
+  ['README.md', 'format unit unit-slow exercises'],
+  ['src/styles/tokens.css', 'format unit unit-slow exercises journeys browser-main'],
+  ['src/pages/index.astro', 'format unit unit-slow exercises lint astro journeys browser-main'],
+  ['src/client/ui/split.test.ts', 'format unit unit-slow exercises lint'],
+  ['ruff.toml', 'format unit unit-slow exercises lint-languages'],
+  ['src/browser/storage/tabs-channel.ts', 'journeys browser-main browser-guarantees'],
+])('before a commit, the checks of %s end with “%s”', (file, names) => {
+  const { parts } = planFor([file], real, true);
+  expect(parts.map(({ name }) => name).join(' ')).toMatch(new RegExp(`${names}$`));
+});
+
+it('before a commit, runs the tests of the guarantees that reach a file', () => {
+  const { parts } = planFor(['src/domain/scoring/scoring.ts'], real, true);
+  expect(parts.find(({ name }) => name === 'tests')?.commands.join()).toContain('same-points.slow.test.ts');
 });
 
 it('runs the solutions after a change to the kit, and no proof after one to a page', () => {
   expect(planFor(['src/kit/story.ts'], real).parts.at(-1)?.name).toBe('solutions');
-  expect(planFor(['src/client/ui/split.ts'], real, true).parts.at(-1)?.name).toBe('tests');
+  expect(planFor(['src/client/ui/split.ts'], real).parts.at(-1)?.name).toBe('tests');
 });
 
 it('asks for no unit test of a style sheet', () => {
   const files = ['src/styles/tokens.css'];
-  expect(planFor(files, none)).toMatchObject({ views: files, untested: [] });
+  expect(planFor(files, none)).toMatchObject({ untested: [] });
 });
 
 it('names the files that no test reaches, unless they have only types', () => {

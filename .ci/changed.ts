@@ -1,35 +1,38 @@
-// Chooses the checks for `npm run test:changed`.
+// Chooses the checks for `npm run test:changed` and `npm run verify`.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { matchesGlob, relative } from 'node:path';
 import { toPosixPath } from '../src/domain/text.ts';
-import { cspell, inBackground, lockstep, prettier, solutions, spelledFiles } from './parts.ts';
+import { guaranteeTests } from './guarantees.ts';
+import {
+  astro,
+  browserGuarantees,
+  browserMain,
+  cspell,
+  exercises,
+  inBackground,
+  journeys,
+  lint,
+  lintLanguages,
+  lockstep,
+  prettier,
+  slowUnit,
+  solutions,
+  spelledFiles,
+  unit,
+} from './parts.ts';
 import type { Part } from './part.ts';
 import { filesReaching, findImporters, isSlow, testsReaching, type Importers } from './reaching-tests.ts';
 
 /** How many of the test files that reach a file are run. Nearly all of them reach the lowest layers. */
 const nearest = { unit: 30, slow: 3 };
 
-/** The proofs of all exercises, which take minutes. Whatever `entry` loads can change their result. */
-const wholeProofs = [
-  { name: 'every-kata', entry: 'src/checks/kata/check-kata.ts', commands: [`${lockstep} kata check`] },
-  {
-    name: 'every-challenge',
-    entry: 'src/cli/challenge/check-command.ts',
-    commands: [`${lockstep} challenge check --strict`],
-  },
-];
-
 /** The script that runs a kata's suites. It includes the kit. */
 const kataEngine = 'src/grading/engine/node-main.ts';
 
 export interface Plan {
   parts: Part[];
-  /** The checks that the files also affect, which only `--all` runs. */
-  leftOut: string[];
-  /** The components and style sheets that only a browser can test. */
-  views: string[];
-  /** The other source files that no test reaches. */
+  /** The source files that no test reaches, except components and style sheets, which only a browser can test. */
   untested: string[];
 }
 
@@ -65,59 +68,77 @@ export function nearestTests(file: string, importers: Importers): string[] {
 
 const layerOf = (file: string): string => file.split('/', 2).join('/');
 
-/** The checks for these files, which may have been deleted. With `isWhole`, every check that they affect. */
+/** The checks for these files, which may have been deleted: the nearest ones, or with `isWhole` those before a commit. */
 export function planFor(files: readonly string[], importers: Importers, isWhole = false): Plan {
-  const reaching = new Set(files.flatMap((file) => testsReaching(file, importers)).filter(existsSync));
-  const tests = isWhole
-    ? reaching
-    : new Set(files.flatMap((file) => nearestTests(file, importers)).filter(existsSync));
   const affected = new Set(files.flatMap((file) => [...filesReaching(file, importers)]));
-  const proofs = wholeProofs.filter(({ entry }) => affected.has(entry));
-  const quickProofs = affected.has(kataEngine) ? [solutions] : [];
   const parts = [
-    ...staticChecks(files),
-    ...part('tests', 'vitest run', [...tests]),
+    ...staticChecks(files, isWhole),
+    ...vitestChecks(files, importers, isWhole),
     ...exerciseChecks(files, isWhole),
     ...part('browser', 'playwright test', matching(files, 'e2e/**/*.spec.ts')),
-    ...(isWhole ? proofs : quickProofs),
+    ...(affected.has(kataEngine) ? [solutions] : []),
+    ...(isWhole ? wholeParts([...affected]) : []),
   ];
-  const leftOut = isWhole ? [] : proofs.map(({ name }) => name);
-  if (reaching.size > tests.size) leftOut.unshift(`${reaching.size - tests.size} more distant test files`);
-  const sources = matching(files, '{src,content/widgets}/**/*.{ts,tsx,astro,css,py}');
-  const unreached = sources.filter(
+  const sources = matching(files, '{src,content/widgets}/**/*.{ts,py}');
+  const untested = sources.filter(
     (file) => !hasOnlyTypes(file) && testsReaching(file, importers).length === 0,
   );
-  const views = matching(unreached, '**/*.{tsx,astro,css}');
-  const untested = unreached.filter((file) => !views.includes(file));
-  return { parts, leftOut, views, untested };
+  return { parts, untested };
 }
 
-function staticChecks(files: readonly string[]): Part[] {
+/** Before a commit, all unit tests run, because many read files that they do not import. */
+function vitestChecks(files: readonly string[], importers: Importers, isWhole: boolean): Part[] {
+  const near = files.flatMap((file) => nearestTests(file, importers)).filter(existsSync);
+  if (!isWhole) return part('tests', 'vitest run', [...new Set(near)]);
+  const reaching = files.flatMap((file) => testsReaching(file, importers));
+  const guarantees = reaching.filter((test) => guaranteeTests.includes(test));
+  const slow = new Set([...near.filter(isSlow), ...guarantees]);
+  return [unit, slowUnit, ...part('tests', 'vitest run', [...slow])];
+}
+
+const siteSource =
+  /\.(astro|css|tsx)$|^(src\/(client|integrations|pages)|e2e\/support)\/(?!.*\.(test\.ts|md)$)|^package|^astro\./;
+
+/** The parts that cannot be limited to some files, each with the files that it depends on. */
+const triggers: [Part, RegExp][] = [
+  [lint, /\.(tsx?|mjs|astro)$|^package|^tsconfig/],
+  [astro, /\.astro$|^package|^tsconfig/],
+  [lintLanguages, /\.(py|go)$|^(ruff\.toml|mypy\.ini)$/],
+  [journeys, siteSource],
+  [browserMain, siteSource],
+  [
+    browserGuarantees,
+    /^(src\/(browser|client\/offline|grading|integrations)|e2e\/support)\/(?!.*\.(test\.ts|md)$)|^package/,
+  ],
+];
+
+function wholeParts(affected: readonly string[]): Part[] {
+  const triggered = triggers.filter(([, pattern]) => affected.some((file) => pattern.test(file)));
+  return triggered.map(([each]) => each);
+}
+
+function staticChecks(files: readonly string[], isWhole: boolean): Part[] {
   const isCourseChanged = files.some((file) =>
     /^content\/(?!tests\/)|^katas\/[^/]+\/[^/]+\.(mdx|json)$/.test(file),
   );
   const code = matching(files, '{.ci/,}**/*.{ts,tsx,mjs,astro}');
-  const lint = part('lint', 'oxlint --no-error-on-unmatched-pattern', code);
-  if (!existsSync('.astro/types.d.ts')) lint[0]?.commands.unshift('astro sync');
+  const lintOfFiles = part('lint', 'oxlint --no-error-on-unmatched-pattern', code);
+  if (!existsSync('.astro/types.d.ts')) lintOfFiles[0]?.commands.unshift('astro sync');
   return [
     ...part('format', prettier, files.filter(existsSync)).map(inBackground),
     ...part('spelling', cspell, matching(files, ...spelledFiles)).map(inBackground),
     ...(isCourseChanged ? [{ name: 'course', commands: [`${lockstep} course check`] }] : []),
-    ...lint,
+    ...(isWhole ? [] : lintOfFiles),
   ];
 }
 
 /** The proofs of the katas and challenges whose own files have changed. */
 function exerciseChecks(files: readonly string[], isWhole: boolean): Part[] {
-  const kataCheck = isWhole ? 'check' : 'check --quick';
-  const challengeCheck = isWhole ? 'check --strict' : 'check --quick';
+  const challenges = changedFolders(files, 'content/challenges');
+  if (isWhole) return [exercises, ...part('challenges', `${lockstep} challenge check --strict`, challenges)];
   return [
-    ...part('katas', `${lockstep} kata ${kataCheck}`, changedFolders(files, 'katas')),
-    ...part(
-      'challenges',
-      `${lockstep} challenge ${challengeCheck}`,
-      changedFolders(files, 'content/challenges'),
-    ),
+    ...part('katas', `${lockstep} kata check --quick`, changedFolders(files, 'katas')),
+    ...part('challenges', `${lockstep} challenge check --quick`, challenges),
   ];
 }
 

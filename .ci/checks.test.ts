@@ -7,6 +7,7 @@ import { guaranteeSpecs, guaranteeTests } from './guarantees.ts';
 import { groups, parts } from './parts.ts';
 import { countResults, failureExcerpt } from './read-log.ts';
 import { runAlone, runParts } from './run-parts.ts';
+import { slowUnitTests } from './slow-unit-tests.ts';
 
 const namesOf = (some: readonly { name: string }[] = []) => some.map(({ name }) => name).sort();
 
@@ -26,20 +27,22 @@ it.each([
   'offline/deployment',
   'offline/stored-data',
   'offline/upgrade',
-])('runs all of e2e/%s.spec.ts in every `.ci/run`, because it tests a guarantee', (name) => {
+])('runs e2e/%s.spec.ts in every `.ci/run`, because it tests a guarantee', (name) => {
   expect(readFileSync(`e2e/${name}.spec.ts`, 'utf8')).not.toContain('@slow');
   expect(guaranteeSpecs).toContain(`e2e/${name}.spec.ts`);
 });
 
 it('runs the tests of the guarantees without shards, and none of them has moved', () => {
   expect(namesOf(groups['ci'])).toEqual(expect.arrayContaining(['guarantees', 'browser-guarantees']));
-  expect([...guaranteeSpecs, ...guaranteeTests].filter((file) => !existsSync(file))).toEqual([]);
+  expect(
+    [...guaranteeSpecs, ...guaranteeTests, ...slowUnitTests].filter((file) => !existsSync(file)),
+  ).toEqual([]);
 });
 
 it('runs only whole parts in `.ci/run`', () => {
   expect(parts).toEqual(expect.arrayContaining(groups['ci'] ?? []));
   expect(namesOf(groups['ci'])).toEqual(
-    expect.arrayContaining(['references', 'exercises-checked', 'browser-main']),
+    expect.arrayContaining(['unit-slow', 'lint', 'exercises-checked', 'journeys', 'browser-main']),
   );
 });
 

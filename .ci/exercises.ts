@@ -49,11 +49,15 @@ function inputFolders(root: string, { folder }: Exercise): string[] {
 /** `challenge check` does not examine a brief. `course check` does, in every run. */
 const challengeBrief = /^content\/challenges\/[^/]+\/brief\.mdx$/;
 
-export function hashExercise(root: string, exercise: Exercise): string {
+/** The files of an exercise, and of the kata that it continues. */
+export function exerciseFiles(root: string, exercise: Exercise): string[] {
   const patterns = inputFolders(root, exercise).map((folder) => `${folder}/**`);
   const paths = globSync(patterns, { cwd: root }).map(toPosixPath);
-  const files = paths.filter((path) => statSync(join(root, path)).isFile());
-  const sources = files.filter((path) => !isJunkFile(path) && !challengeBrief.test(path));
+  return paths.filter((path) => statSync(join(root, path)).isFile() && !isJunkFile(path));
+}
+
+function hashExercise(root: string, exercise: Exercise): string {
+  const sources = exerciseFiles(root, exercise).filter((path) => !challengeBrief.test(path));
   return hashFiles(root, sources);
 }
 

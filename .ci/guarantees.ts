@@ -1,4 +1,4 @@
-// The slow tests that every `.ci/run` includes: upgrades, equal verdicts, assignments and hostile submissions.
+// The slow tests that every `.ci/run` includes: upgrades, equal verdicts and points, assignments and hostile submissions.
 
 export const guaranteeSpecs: string[] = [
   'e2e/grading/equal-verdicts.spec.ts',
@@ -19,4 +19,5 @@ export const guaranteeTests: string[] = [
   'src/cli/folder-commands.slow.test.ts',
   'src/cli/python-folder.slow.test.ts',
   'src/grading/runtimes/node/runtime.slow.test.ts',
+  'src/testing/same-points.slow.test.ts',
 ];

@@ -9,6 +9,10 @@ export interface Part {
   /** Programs without which it is skipped, unless `REQUIRE_TOOLCHAINS` is set. */
   needs?: string[];
   sharding?: Sharding;
+  /** Environment variables for its commands. */
+  env?: Record<string, string>;
+  /** Called once all its commands have succeeded. */
+  onPass?: () => void;
 }
 
 /** One of `count` shares of a part. `index` starts at 1, as it does in Vitest and Playwright. */

@@ -1,5 +1,6 @@
 // The parts of the checks, and their groups. `npm test <name>` runs either.
 import { benches } from '../bench/benches.ts';
+import { engineChecks } from './engines.ts';
 import { foldersIn } from './exercises.ts';
 import { byName, byOption, splitIntoShards, type Part, type Sharding } from './part.ts';
 
@@ -19,27 +20,35 @@ export const inBackground = (each: Part): Part => ({ ...each, isBackground: true
 const sharded = (each: Part, sharding: Sharding): Part => ({ ...each, sharding });
 
 // The type checker reads the types that `astro sync` generates.
-const lint = inBackground(part('lint', 'astro sync', 'oxlint'));
-const unit = part('unit', 'vitest run --project=unit --project=unit-isolated');
+export const lint = inBackground(part('lint', 'astro sync', 'oxlint'));
+export const unit = part('unit', 'vitest run --project=unit --project=unit-isolated');
+export const slowUnit = part('unit-slow', 'vitest run --project=unit-slow');
 export const solutions = part('solutions', `${lockstep} kata check --smoke`);
-const journeys = part('journeys', 'playwright test --project=journeys');
+export const journeys = part('journeys', 'playwright test --project=journeys');
+export const browserMain = part('browser-main', 'playwright test --project=main');
+export const browserGuarantees = part('browser-guarantees', 'playwright test --project=guarantees');
+export const astro = inBackground(
+  part('astro', 'astro check --tsconfig tsconfig.astro.json --minimumSeverity warning'),
+);
 
-const otherStaticChecks = [
-  inBackground(part('astro', 'astro check --tsconfig tsconfig.astro.json --minimumSeverity warning')),
+const staticChecks = [
+  lint,
+  astro,
   part('course', `${lockstep} course check`),
   part('exercises-checked', 'node .ci/check-exercises.ts --verify'),
   inBackground(part('format', `${prettier} .`)),
   inBackground(part('spelling', `${cspell} ${spelledFiles.map((pattern) => `"${pattern}"`).join(' ')}`)),
 ];
-const lintLanguages = {
+export const lintLanguages = {
   ...inBackground(part('lint-languages', 'bash .ci/lint-languages')),
   needs: ['ruff', 'mypy', 'go'],
 };
 const requiredTests = [
-  part('references', 'vitest run --project=references'),
+  slowUnit,
   part('guarantees', 'vitest run --project=guarantees'),
-  part('browser-main', 'playwright test --project=main'),
-  part('browser-guarantees', 'playwright test --project=guarantees'),
+  journeys,
+  browserMain,
+  browserGuarantees,
 ];
 
 const byKata = byName(foldersIn('katas'));
@@ -63,15 +72,18 @@ const longTests = [
 /** Checks the changed exercises. It writes to a committed file, so it is in no group. */
 export const exercises = part('exercises', 'node .ci/check-exercises.ts');
 
-const basic = [unit, solutions, journeys, lint];
-const ci = [...otherStaticChecks, lintLanguages, ...requiredTests];
+const basic = [unit, solutions];
+const ci = [...staticChecks, lintLanguages, ...requiredTests];
+const engines = engineChecks.map((check) => check.part);
 
-export const parts: Part[] = [...basic, ...ci, ...longTests];
+export const parts: Part[] = [...basic, ...ci, ...engines, ...longTests];
 
 export const groups: Record<string, Part[]> = {
   basic,
-  static: [lint, ...otherStaticChecks],
-  /** What `.ci/run` runs after `npm test`. */
+  static: staticChecks,
+  /** `npm run test:browser`. */
+  'main-paths': [journeys, browserMain],
+  /** What `.ci/run` always runs after `npm test`. It adds the checks of the engines that have changed. */
   ci,
   all: parts.flatMap(splitIntoShards),
 };

@@ -18,9 +18,10 @@ const typeImport = /^(?:import|export) type (?:\{[^}]*\}|\* as \w+) from '[^']*'
 /** An import, or the path of a script to bundle or to start. */
 const quotedPath = /'((?:\.\.?|src|bin|lockstep)\/[\w./-]+)[?']/g;
 
-/** Not the suites of a kata, which `kata check` runs. */
+/** Not the suites of a kata, which `kata check` runs, nor the checks of the engines, which have their own record. */
 const isTest = (file: string): boolean =>
-  file.endsWith('.test.ts') && !/^katas\/[^/]+\/(?!figure\/)|^src\/cli\/templates\//.test(file);
+  file.endsWith('.test.ts') &&
+  !/^katas\/[^/]+\/(?!figure\/)|^src\/cli\/templates\/|^content\/tests\/engines\//.test(file);
 
 export const isSlow = (test: string): boolean => test.endsWith('.slow.test.ts');
 
@@ -35,7 +36,7 @@ export function findImporters(files: readonly string[], read: (file: string) => 
   const add = (file: string, importer: string): void => {
     importers.set(file, [...(importers.get(file) ?? []), importer]);
   };
-  for (const file of files.filter((each) => /\.(tsx?|mjs)$/.test(each))) {
+  for (const file of files.filter((each) => /\.(tsx?|mjs|astro)$/.test(each))) {
     const code = read(file).replace(typeImport, '');
     for (const [, path = ''] of code.matchAll(quotedPath)) {
       // In these files, a path from the root is data.
@@ -53,12 +54,25 @@ export function findImporters(files: readonly string[], read: (file: string) => 
 
 /** A file and all that load it, however indirectly. Those with the fewest imports between come first. */
 export function filesReaching(file: string, importers: Importers): Set<string> {
-  const reached = new Set([file]);
+  return reachable([file], importers);
+}
+
+function reachable(starts: readonly string[], edges: ReadonlyMap<string, readonly string[]>): Set<string> {
+  const reached = new Set(starts);
   // A set also iterates over what is added meanwhile, so this search is breadth first.
   for (const each of reached) {
-    for (const importer of importers.get(each) ?? []) reached.add(importer);
+    for (const next of edges.get(each) ?? []) reached.add(next);
   }
   return reached;
+}
+
+/** The files `entries`, and all that they load, however indirectly. */
+export function filesLoadedBy(entries: readonly string[], importers: Importers): Set<string> {
+  const imports = new Map<string, string[]>();
+  for (const [file, loaders] of importers) {
+    for (const loader of loaders) imports.set(loader, [...(imports.get(loader) ?? []), file]);
+  }
+  return reachable(entries, imports);
 }
 
 /** The tests that load a file. Those in the nearest folders come first. */

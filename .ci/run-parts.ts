@@ -12,14 +12,16 @@ import { countResults, failureExcerpt, type Counts } from './read-log.ts';
 const logFolder = join('.cache', 'logs');
 
 /** Runs a part's commands with their output going to `output`. Resolves to whether all of them succeed. */
-async function runCommands({ commands, isBackground }: Part, output: 'inherit' | number): Promise<boolean> {
-  const env = { ...process.env, ASTRO_TELEMETRY_DISABLED: '1' };
+async function runCommands(part: Part, output: 'inherit' | number): Promise<boolean> {
+  const { commands, isBackground } = part;
+  const env = { ...process.env, ...part.env, ASTRO_TELEMETRY_DISABLED: '1' };
   const prefix = isBackground && output !== 'inherit' && process.platform !== 'win32' ? 'nice ' : '';
   for (const command of commands) {
     const child = spawn(prefix + command, { shell: true, env, stdio: ['ignore', output, output] });
     const [code] = await once(child, 'close');
     if (code !== 0) return false;
   }
+  part.onPass?.();
   return true;
 }
 

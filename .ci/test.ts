@@ -1,27 +1,34 @@
-// `npm test`. Its arguments are a group, a part with a shard or with arguments for its tool, or `changed [--all] [path…]`.
+// `npm test`. Its arguments are a group, a part with a shard or with arguments for its tool, `engines`,
+// or `changed [--all] [path…]`.
 import { changedFiles, filesIn, planFor, readImporters } from './changed.ts';
 import { hashFiles } from '../src/loaders/files/source-version.ts';
+import { duePart, engineChecks, engineRecordFile } from './engines.ts';
 import { exercises, groups, parts } from './parts.ts';
 import { openProgress } from './progress.ts';
 import { runAlone, runParts } from './run-parts.ts';
-import { parseShard, shardOf, withArguments } from './part.ts';
+import { parseShard, shardOf, withArguments, type Part } from './part.ts';
 
 const [name = 'basic', ...args] = process.argv.slice(2);
 
+/** The checks of the engines and exercises that differ from the record. */
+function dueEngineChecks(): Part[] {
+  const repository = { root: '.', files: filesIn('.'), importers: readImporters() };
+  return engineChecks.flatMap((check) => {
+    const part = duePart(check, repository);
+    if (!part) console.log(`${check.part.name}: not run, because its files match ${engineRecordFile}`);
+    return part ?? [];
+  });
+}
+
 async function runChanged(): Promise<boolean> {
+  const isWhole = args.includes('--all');
   const files = changedFiles(args.filter((arg) => arg !== '--all'));
   if (files.length === 0)
     throw new Error('No file has changed since the last commit. Name the files or folders to check.');
-  const plan = planFor(files, readImporters(), args.includes('--all'));
-  const hasPassed = await runParts(plan.parts);
-  if (plan.leftOut.length > 0)
-    console.log(
-      `\nNot run: ${plan.leftOut.join(', ')}. Before you commit, run \`npm run test:changed -- --all\`.`,
-    );
-  if (plan.views.length > 0)
-    console.log(
-      `\nOnly a browser can test these files, so run \`npm test browser-main\` and \`npm test browser\`:\n  ${plan.views.join('\n  ')}`,
-    );
+  const plan = planFor(files, readImporters(), isWhole);
+  const hasPassed = await runParts(isWhole ? [...plan.parts, ...dueEngineChecks()] : plan.parts);
+  if (isWhole) return hasPassed;
+  console.log('\nThese were the nearest checks. Before you commit, run `npm run verify`.');
   if (plan.untested.length === 0) return hasPassed;
   console.log(`\nNot tested: no unit or integration test reaches\n  ${plan.untested.join('\n  ')}`);
   console.log('Write a test beside the file. For the code of a page, run its browser tests in e2e/ instead.');
@@ -29,7 +36,13 @@ async function runChanged(): Promise<boolean> {
 }
 
 /** The environment variables that change what the tests cover. */
-const settings = ['EQUAL_VERDICTS', 'LANGUAGE_SEEDS', 'LOCKSTEP_SKIP_BUILD', 'REQUIRE_TOOLCHAINS'];
+const settings = [
+  'EQUAL_VERDICTS',
+  'LANGUAGE_SEEDS',
+  'LOCKSTEP_EXERCISES',
+  'LOCKSTEP_SKIP_BUILD',
+  'REQUIRE_TOOLCHAINS',
+];
 
 function describeInputs(): string {
   const files = hashFiles('.', filesIn('.'));
@@ -39,6 +52,7 @@ function describeInputs(): string {
 
 function run(): Promise<boolean> {
   if (name === 'changed') return runChanged();
+  if (name === 'engines') return runParts(dueEngineChecks());
   const known = [...parts, exercises];
   const part = known.find((each) => each.name === name);
   if (part) {
@@ -51,6 +65,7 @@ function run(): Promise<boolean> {
     throw new Error(`There is no part \`${name}\`. The parts are ${names.join(', ')}.`);
   }
   if (args.length > 0) throw new Error('Only a part takes arguments, as in `npm test unit <file>`.');
+  if (name === 'ci') return runParts([...group, ...dueEngineChecks()]);
   if (name !== 'all') return runParts(group);
   return runParts(group, openProgress('.cache/test-all.json', describeInputs));
 }

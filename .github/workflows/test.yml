@@ -23,7 +23,11 @@ jobs:
           - basic
           - static
           - lint-languages
-          - references
+          - unit-slow
+          - kata-engine
+          - lab-engine
+          - equal-verdicts
+          - journeys
           - guarantees
           - browser-main
           - browser-guarantees
@@ -45,10 +49,12 @@ jobs:
           - benchmarks
         include:
           - { os: macos-latest, part: basic }
+          - { os: macos-latest, part: journeys }
           - { os: macos-latest, part: 'guarantees' }
           - { os: macos-latest, part: 'integration' }
           - { os: macos-latest, part: 'languages' }
           - { os: windows-latest, part: basic }
+          - { os: windows-latest, part: journeys }
           - { os: windows-latest, part: 'guarantees' }
           - { os: windows-latest, part: 'integration' }
           - { os: windows-latest, part: 'languages' }
@@ -90,7 +96,7 @@ jobs:
         run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver xvfb
       - run: npm ci
       # On Linux, Chromium comes with `npm ci`.
-      - if: runner.os != 'Linux' && matrix.part == 'basic'
+      - if: runner.os != 'Linux' && matrix.part == 'journeys'
         run: npx playwright install chromium
       - run: npm test ${{ matrix.part }}
         env:

@@ -16,6 +16,7 @@ import { grade } from '../../src/grading/core/grade.ts';
 import type { GradeRequest } from '../../src/grading/core/grade.ts';
 import { createNodeRuntime } from '../../src/grading/runtimes/node/runtime.ts';
 import type { StageSuite } from '../../src/grading/core/runtime.ts';
+import { isSelected } from '../../src/testing/selected-exercises.ts';
 import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
 import { routeToStandIn } from '../support/webcontainer-host/stand-in.ts';
 import type { PlainProject } from './plain-vitest/vitest.config.ts';
@@ -55,7 +56,10 @@ for (const kata of await loadKatas()) {
   const isEverywhere = compareAll || comparedEverywhere.includes(slug);
   const targets = targetsOf(kata, compareAll || isFast);
   const compared = isEverywhere ? 'every runtime and plain Vitest' : 'Node and the Worker';
-  test(`${compared} agree on ${slug}, test by test`, async ({ page }) => {
+  // The fast kata is compared in every `.ci/run`, and the others after they or the engine have changed.
+  const tag = isFast ? '' : ' @engine';
+  test(`${compared} agree on ${slug}, test by test${tag}`, async ({ page }) => {
+    test.skip(!isFast && !isSelected(slug));
     test.setTimeout(600_000);
     const plain = isEverywhere ? await runPlainVitest(kata, targets) : undefined;
     const host = isEverywhere ? await startWebContainerHost() : undefined;

@@ -201,7 +201,8 @@ async function checkBuyMore(proof: Proof): Promise<CheckResult> {
   return checkFails(proof, title, buyMore(challenge, challenge.start, normal.result.parts));
 }
 
-async function checkImpostor(
+/** An impostor must fail the scenario that it names, and break the rule that it names. */
+export async function checkImpostor(
   proof: Proof,
   { name, parts, belief, scenario: id, rule, handlers }: ChallengeImpostor,
 ): Promise<CheckResult> {

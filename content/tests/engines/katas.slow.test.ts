@@ -1,0 +1,89 @@
+// The engine passes each kata's solutions, and catches a fixed sample of its impostors. `kata check` runs all of them.
+import { afterAll, describe, expect, it } from 'vitest';
+import { catchesImpostor } from '../../../src/checks/kata/rules/check-impostor.ts';
+import { failuresIn, testsIn } from '../../../src/checks/kata/rules/check-reports.ts';
+import type { Files } from '../../../src/domain/files.ts';
+import type { Report } from '../../../src/domain/report.ts';
+import { grade, type GradeRequest } from '../../../src/grading/core/grade.ts';
+import { pythonRequest } from '../../../src/grading/python/request.ts';
+import { createPool } from '../../../src/grading/runtimes/node/pool.ts';
+import { createNodeRuntime } from '../../../src/grading/runtimes/node/runtime.ts';
+import { writeNodeEngine } from '../../../src/loaders/bundles/engine-bundle.ts';
+import { writePythonPack } from '../../../src/loaders/bundles/python-pack.ts';
+import { bundleSuites } from '../../../src/loaders/bundles/suite-bundle.ts';
+import type { LoadedImpostor } from '../../../src/loaders/katas/impostors.ts';
+import { loadKatas, type LoadedKata } from '../../../src/loaders/katas/katas.ts';
+import { languageSolution } from '../../../src/loaders/katas/languages.ts';
+import { hasPython, loadPythonKata } from '../../../src/loaders/katas/python-kata.ts';
+import { isSelected } from '../../../src/testing/selected-exercises.ts';
+
+const engine = await writeNodeEngine();
+const pythonRuntime = createNodeRuntime(engine, { pythonPack: await writePythonPack() });
+const pool = createPool(engine);
+afterAll(() => pool.close());
+
+function sampleOf({ impostors }: LoadedKata): LoadedImpostor[] {
+  return impostors;
+}
+
+function expectCaught(report: Report, { stage, test }: LoadedImpostor): void {
+  const failed = testsIn(report).filter(catchesImpostor);
+  expect(failed.map(({ id }) => id)).toEqual([`${stage} › ${test}`]);
+}
+
+function expectSolved(report: Report, { kata }: LoadedKata): void {
+  expect(failuresIn(report)).toEqual([]);
+  expect(report.stages.map(({ state }) => state)).toEqual(kata.stages.map(() => 'passed'));
+}
+
+for (const loaded of await loadKatas()) {
+  const { kata } = loaded;
+  if (!isSelected(kata.slug)) continue;
+
+  describe.concurrent(kata.slug, async () => {
+    const suites = await bundleSuites(loaded);
+    const forSolution = (files: Files): GradeRequest => ({
+      files,
+      stages: suites,
+      // Other checks run beside these. `kata check` holds a solution to the real limits.
+      limits: { ...kata.limits, testMs: 5 * kata.limits.testMs },
+      stopAtFailure: false,
+    });
+    const forImpostor = ({ files, stage, test }: LoadedImpostor): GradeRequest => ({
+      files,
+      stages: suites.filter(({ id }) => id === stage),
+      only: `${stage} › ${test}`,
+      limits: kata.limits,
+      stopAtFailure: false,
+    });
+
+    it('passes the solution', async () => {
+      expectSolved(await grade(forSolution(loaded.solution), pool), loaded);
+    });
+
+    for (const impostor of sampleOf(loaded)) {
+      it(`catches ${impostor.name}`, async () => {
+        expectCaught(await grade(forImpostor(impostor), pool), impostor);
+      });
+    }
+
+    if (!hasPython(loaded)) return;
+    const { starter } = await loadPythonKata(loaded);
+    const python = await languageSolution(loaded, 'python');
+    const gradePython = (request: GradeRequest): Promise<Report> => {
+      const withStarter = { ...request, files: { ...starter, ...request.files } };
+      return grade(pythonRequest(kata, loaded.starter, withStarter, starter), pythonRuntime);
+    };
+
+    it('passes the solution in Python', async () => {
+      // Each simulation and each property gets one seed. `kata check` runs all of them.
+      const request = { ...forSolution(python?.solution ?? {}), seed: 1 };
+      expectSolved(await gradePython(request), loaded);
+    });
+
+    it('catches the first impostor in Python', async () => {
+      const impostor = python?.impostors[0] as LoadedImpostor;
+      expectCaught(await gradePython(forImpostor(impostor)), impostor);
+    });
+  });
+}
