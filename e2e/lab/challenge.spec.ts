@@ -237,3 +237,28 @@ test('a visited challenge can be solved offline @slow', async ({ page, context }
   await submitButton(page).click();
   await expect(verdictTitle(page)).toHaveText('Solved');
 });
+
+test.describe('when the simulator cannot be downloaded', () => {
+  // The service worker would serve it from its cache.
+  test.use({ serviceWorkers: 'block' });
+
+  test('a stored verdict says why it lacks the demand, and gets it later', async ({ page }) => {
+    await page.goto(address);
+    // The demand is never measured before the reload.
+    await page.evaluate(`
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (task) { if (!task.measured) post.call(this, task); };
+      undefined`);
+    await expect(designStatus(page)).toContainText('Normal load: passed.');
+    await submitButton(page).click();
+    await expect(verdictTitle(page)).toHaveText('Not solved');
+    await expect(testList(page)).toContainText('Running the test again');
+
+    await page.route('**/run-worker*', (route) => route.abort());
+    await page.reload();
+    await showTab(page, 'Results');
+    await expect(testList(page)).toContainText('The demand on each component could not be loaded yet.');
+    await page.unrouteAll();
+    await expect(testList(page)).toContainText(/Database needs [\d.]+ times the CPU that it has/);
+  });
+});

@@ -80,9 +80,7 @@ export function TestList(props: TestListProps) {
               </button>
             </h3>
             {isExpanded && <LaterStage {...props} />}
-            {isExpanded && test.awaitsDemand && (
-              <p class="soft">Running the test again, to measure the demand on each component…</p>
-            )}
+            {isExpanded && test.demandStatus && <p class="soft">{test.demandStatus}</p>}
             {isExpanded && <TestReport {...props} />}
           </li>
         );

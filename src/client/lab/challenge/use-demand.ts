@@ -1,5 +1,6 @@
 /** The demand behind an overload, which is measured after the verdict, when its test is opened. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { loadWithRetry } from '../../../browser/loading/load-with-retry.ts';
 import { once } from '../../../domain/once.ts';
 import type { ChallengeVerdict, ScenarioVerdict } from '../../../lab/challenge/judge.ts';
 import { submittedRun } from '../../../lab/challenge/recipe.ts';
@@ -7,6 +8,7 @@ import type { Challenge, Scenario } from '../../../lab/challenge/schema.ts';
 import type { Measurement } from '../../../lab/engine/measure.ts';
 import { mayLackCapacity, withoutBlame } from '../../../lab/model/analysis/capacity.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
+import { loadSandbox } from '../runner/sandbox-runner.ts';
 import { loadWorker } from '../runner/worker-runner.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 import { createSimulator } from './simulate-in-workers.ts';
@@ -37,8 +39,9 @@ const loadSimulator = once(async () => {
 export function useDemand(
   judged: TestVerdict | undefined,
   input: DemandInput,
-): { verdict: TestVerdict | undefined; awaitsDemand: boolean } {
+): { verdict: TestVerdict | undefined; demandStatus: string | undefined } {
   const [, setLatest] = useState<Measurement>();
+  const [loadError, setLoadError] = useState<string>();
   const measured = judged?.result && mayLackCapacity(judged.result) ? judged.result : undefined;
   const explained = measured && explainedResults.get(measured);
   const { submission, onDemand } = input;
@@ -46,9 +49,11 @@ export function useDemand(
   useEffect(() => {
     if (!measured || explained || !whole) return undefined;
     const controller = new AbortController();
-    const measuring = addDemand(measured, input, controller.signal).catch(() => measured);
-    void measuring.then((result) => {
-      if (controller.signal.aborted) return;
+    const { signal } = controller;
+    setLoadError(undefined);
+    const measure = (): Promise<Measurement> => addDemand(measured, input, signal);
+    void loadWithRetry('The demand on each component', measure, setLoadError, signal).then((result) => {
+      if (!result) return;
       explainedResults.set(measured, result);
       setLatest(result);
       onDemand?.(submission.sheet, withKnownDemand(whole));
@@ -60,7 +65,8 @@ export function useDemand(
     () => (judged && measured ? { ...judged, result: explained ?? withoutBlame(measured) } : judged),
     [judged, explained],
   );
-  return { verdict, awaitsDemand: measured !== undefined && !explained };
+  const status = loadError ?? 'Running the test again, to measure the demand on each component…';
+  return { verdict, demandStatus: measured && !explained ? status : undefined };
 }
 
 /** Rejects if the simulator cannot be downloaded. */
@@ -72,6 +78,7 @@ async function addDemand(
   const { challenge, scenario, submission, kit, own } = input;
   const run = submission && submittedRun(challenge, submission.sheet, scenario);
   if (!run) return measured;
+  if (!kit && own.running?.length) await loadSandbox();
   const simulate = kit ? await kit.loadRunner() : (await loadSimulator())(own.running);
   const result = await simulate({ ...run, measured }, signal);
   return 'failure' in result ? measured : result;

@@ -47,8 +47,8 @@ export interface OpenTest {
   /** Whether `verdict` comes from a run after an edit, and whether a newer one is pending. */
   isLive: boolean;
   isBusy: boolean;
-  /** Whether the overloads that may explain `verdict` are still to come. */
-  awaitsDemand: boolean;
+  /** Why the overloads that may explain `verdict` are not shown yet. */
+  demandStatus: string | undefined;
   /** Why the design on the canvas cannot be tested. */
   problem: string | undefined;
   /** The interval that the learner has chosen in the graphs. */
@@ -112,7 +112,7 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
     verdict,
     isLive,
     isBusy: live.busy,
-    awaitsDemand: submitted.awaitsDemand,
+    demandStatus: submitted.demandStatus,
     problem,
     moment,
     setMoment,
