@@ -80,7 +80,7 @@ const stageSchema = z.strictObject({
   goals: testGroupsSchema
     .optional()
     .describe(
-      'groups the edge tests by name: a test belongs to the first goal with a phrase that its title contains, or else to the one with no phrases',
+      'groups the edge tests by name: a test belongs to the first group with a phrase that its title contains, or else to the one with no phrases',
     ),
   features: testGroupsSchema
     .optional()

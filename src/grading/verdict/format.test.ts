@@ -19,7 +19,7 @@ it.each<[string, StageReport]>([
   ['2 tests passed.', stage('passed', passed, { ...passed, edge: true })],
   ['1 of 2 tests passed, 1 skipped.', stage('passed', passed, skipped)],
   ['1 of 2 tests failed. First failed test: evicts. Wrong.', stage('failed', passed, failed)],
-  ['1 core test passed. 1 edge case left.', stage('failed', passed, { ...failed, edge: true })],
+  ['1 core test passed. 1 edge test left.', stage('failed', passed, { ...failed, edge: true })],
   ['could not run. Broken.', { ...stage('failed'), failures: [{ kind: 'error', message: 'Broken.' }] }],
 ])('announces a stage as “%s”', (text, report) => {
   expect(stageAnnouncement('Cache', report)).toBe(`Cache: ${text}`);

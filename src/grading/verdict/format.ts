@@ -1,6 +1,6 @@
 import type { ConsoleLine, Report, StageReport, TestReport } from '../../domain/report.ts';
 import { coreState, passesCore } from '../../domain/kata/core-tests.ts';
-import type { Goal } from '../../domain/kata/goals.ts';
+import type { TestGroup } from '../../domain/kata/test-groups.ts';
 import type { RuntimeName } from '../../domain/kata/kata.ts';
 import { plural } from '../../domain/text.ts';
 import { overflowPrefix, truncationNotice } from '../core/events.ts';
@@ -66,21 +66,21 @@ export const decidingTests = ({ state, tests }: StageReport): TestReport[] =>
 export const openEdgeTests = ({ state, tests }: StageReport): TestReport[] =>
   tests.filter(({ edge, outcome }) => state === 'failed' && edge && outcome !== 'passed');
 
-export const isMet = ({ tests }: Goal<TestReport>): boolean => passedIn(tests) === tests.length;
+export const isMet = ({ tests }: TestGroup<TestReport>): boolean => passedIn(tests) === tests.length;
 
 /** A group of edge tests is optional, so it stays `open` and never fails. */
-export function goalStatus(goal: Goal<TestReport>): 'passed' | 'open' | 'failed' {
-  if (isMet(goal)) return 'passed';
-  return goal.tests.every(({ edge }) => edge) ? 'open' : 'failed';
+export function groupStatus(group: TestGroup<TestReport>): 'passed' | 'open' | 'failed' {
+  if (isMet(group)) return 'passed';
+  return group.tests.every(({ edge }) => edge) ? 'open' : 'failed';
 }
 
 /** `2 of 5 passed`. */
-export const goalProgress = ({ tests }: Goal<TestReport>): string =>
+export const groupProgress = ({ tests }: TestGroup<TestReport>): string =>
   `${passedIn(tests)} of ${tests.length} passed`;
 
-/** The heading of a stage's goals, some of which are open. `countsEdges` says that their tests earn points. */
-export function goalsSummary(goals: readonly Goal<TestReport>[], countsEdges = false): string {
-  const open = plural(goals.filter((goal) => !isMet(goal)).length, 'goal');
+/** The heading of a stage's edge cases, some of which are open. `countsEdges` says that their tests earn points. */
+export function edgeCasesSummary(groups: readonly TestGroup<TestReport>[], countsEdges = false): string {
+  const open = plural(groups.filter((group) => !isMet(group)).length, 'edge case');
   return countsEdges ? `For full points: ${open} left` : `Optional: ${open} to try`;
 }
 
@@ -117,7 +117,7 @@ export function stageAnnouncement(title: string, stage: StageReport): string {
   const summary = `${title}: ${stageSummary(stage)}.`;
   if (stage.state !== 'failed') return summary;
   if (coreState(stage) === 'passed')
-    return `${summary} ${plural(openEdgeTests(stage).length, 'edge case')} left.`;
+    return `${summary} ${plural(openEdgeTests(stage).length, 'edge test')} left.`;
   const [stageFailure] = stage.failures;
   if (stageFailure) return `${summary} ${stageFailure.message}`;
   const lead = leadingFailure(decidingTests(stage));

@@ -48,7 +48,7 @@ export interface World<Api> {
   /** The ID of the scenario, or `normal`. */
   readonly scenario: string;
   readonly random: Random;
-  /** Whether this run is one history of a search, and so plays a story instead of traffic. */
+  /** Whether this run is part of a search, and so plays a story instead of traffic. */
   readonly isSearch: boolean;
   /**
    * Whether the learner sends the requests, in the tab _Try_. Only the third parties run then, and get data that they do not know.
@@ -57,7 +57,7 @@ export interface World<Api> {
    */
   readonly isManual: boolean;
   /**
-   * The faults that the search has injected into this history so far.
+   * The faults that the search has injected into this run so far.
    *
    * A rerun without a fault still lists that fault, so that the workload checks the same things.
    */
@@ -91,7 +91,7 @@ export interface World<Api> {
    * From here to the end of the story, the search tries every fault at every call. `second` starts when a call is held
    * up, or else after `first`. With `anyOrder`, they also change places. Outside a search, both start at once.
    *
-   * For a symmetric race, pass the same function twice, which halves its histories.
+   * For a symmetric race, pass the same function twice, which halves its runs.
    */
   race(first: () => Promise<unknown>, second?: () => Promise<unknown>): Promise<void>;
   /** Starts `work` while no queue has a free worker for `ms`, so that its messages form mixed batches. */

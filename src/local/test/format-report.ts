@@ -1,7 +1,7 @@
 import { coreState } from '../../domain/kata/core-tests.ts';
 import type { ReportFile } from '../../domain/kata/folder-schemas.ts';
 import { folderPaths } from '../../domain/kata/folder.ts';
-import { featuresOf, goalsOf, type Goal } from '../../domain/kata/goals.ts';
+import { featuresOf, edgeCasesOf, type TestGroup } from '../../domain/kata/test-groups.ts';
 import type { StageReport, TestReport } from '../../domain/report.ts';
 import { indent, paragraphs } from '../../domain/text.ts';
 import { formatPublicPoints, type PublicPoints } from '../../domain/scoring/public-points.ts';
@@ -9,9 +9,9 @@ import { hasRootCause, isFailed, leadingFailure } from '../../grading/verdict/fa
 import {
   decidingTests,
   formatDuration,
-  goalProgress,
-  goalsSummary,
-  goalStatus,
+  groupProgress,
+  edgeCasesSummary,
+  groupStatus,
   openEdgeTests,
   outcomeLabels,
   reportSummary,
@@ -58,7 +58,7 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
       isSingleTest || test === lead || (isFailed(test) ? verbose : showsOutput && test.console.length > 0),
   );
   const edges = state === 'passed' ? openEdgeTests(report) : [];
-  const goals = goalsOf(stage, report.tests);
+  const edgeCases = edgeCasesOf(stage, report.tests);
   const features = failed.length > 0 && !isSingleTest ? featuresOf(stage, decidingTests(report)) : [];
   const list = (tests: readonly TestReport[]): string[] => {
     const rest = tests.filter((test) => !inFull.includes(test));
@@ -68,9 +68,9 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
       ...(more > 0 ? [style.dim(`  and ${String(more)} more`)] : []),
     ];
   };
-  const goalLines = (goal: Goal<TestReport>): string[] => [
-    `${goalMark(goal)} ${plainLine(goal.title)}  ${style.dim(goalProgress(goal))}`,
-    ...indent(list([...failed, ...edges].filter((test) => goal.tests.includes(test)).slice(0, 1))),
+  const groupLines = (group: TestGroup<TestReport>): string[] => [
+    `${groupMark(group)} ${plainLine(group.title)}  ${style.dim(groupProgress(group))}`,
+    ...indent(list([...failed, ...edges].filter((test) => group.tests.includes(test)).slice(0, 1))),
   ];
   const details = (test: TestReport): string[] => [line(test), ...indent(testDetails(test, verbose))];
   const cause = lead && hasRootCause(lead) ? lead : undefined;
@@ -81,13 +81,13 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
     edges.length > 0
       ? [
           style.dim(
-            `${goalsSummary(goals, options.countsEdges)}${verbose ? '' : ' (--verbose shows details)'}`,
+            `${edgeCasesSummary(edgeCases, options.countsEdges)}${verbose ? '' : ' (--verbose shows details)'}`,
           ),
-          ...goals.flatMap(goalLines),
+          ...edgeCases.flatMap(groupLines),
         ]
       : [],
     list(report.tests.filter(({ skipReason }) => skipReason !== undefined)),
-    features.length > 0 ? features.flatMap(goalLines) : list(failed),
+    features.length > 0 ? features.flatMap(groupLines) : list(failed),
     ...inFull.filter((test) => test !== cause).map(details),
     lead && !isSingleTest ? rerunHint(lead, numberOf(lead), options) : [],
   );
@@ -96,9 +96,9 @@ export function formatStage(stage: NumberedStage, report: StageReport, options: 
 
 const maxListedTests = 8;
 
-function goalMark(goal: Goal<TestReport>): string {
+function groupMark(group: TestGroup<TestReport>): string {
   const marks = { passed: style.green('✓'), open: style.yellow('○'), failed: style.red('✗') };
-  return marks[goalStatus(goal)];
+  return marks[groupStatus(group)];
 }
 
 function testLine({ outcome, edge, path, skipReason }: TestReport, number: string | undefined): string {

@@ -126,7 +126,7 @@ it('passes with a failing edge test, unless that test is selected', async () => 
   expect(await runRunner(dir, 'test')).toMatchObject({
     code: 0,
     out: expect.stringMatching(
-      /Optional: 1 goal to try.*\n +○ Handle the edge cases +0 of 1 passed\n +○ 2\.2 takes nothing[^]*All 2 stages passed/,
+      /Optional: 1 edge case to try.*\n +○ Handle the edge cases +0 of 1 passed\n +○ 2\.2 takes nothing[^]*All 2 stages passed/,
     ) as string,
   });
   expect((await runRunner(dir, 'test', '--test', '2.2')).code).toBe(1);

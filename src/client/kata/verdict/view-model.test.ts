@@ -74,7 +74,7 @@ it('tells core passes from full passes, and counts none after a failed stage', (
 
 it('reports the core result, and announces the edge cases that are left', () => {
   expect(stageSummary(coreOnly)).toBe('1 core test passed');
-  expect(stageAnnouncement('Evict', coreOnly)).toBe('Evict: 1 core test passed. 1 edge case left.');
+  expect(stageAnnouncement('Evict', coreOnly)).toBe('Evict: 1 core test passed. 1 edge test left.');
   expect(reportSummary(report('failed', stage('store', 'passed'), coreOnly))).toBe('All 2 stages passed.');
   expect(stageSummary(stage('store', 'passed', [test('passed'), edge('passed')]))).toBe('2 tests passed');
 });

@@ -1,5 +1,5 @@
 import { coreState } from '../../../../domain/kata/core-tests.ts';
-import { featuresOf, goalsOf } from '../../../../domain/kata/goals.ts';
+import { featuresOf, edgeCasesOf } from '../../../../domain/kata/test-groups.ts';
 import type { StageReport, TestReport } from '../../../../domain/report.ts';
 import { sectionOf, showInBrief } from '../../page/current-stage.ts';
 import type { Workspace } from '../../state/workspace.ts';
@@ -8,13 +8,13 @@ import { leadingFailure } from '../../../../grading/verdict/failure-groups.ts';
 import {
   decidingTests,
   formatDuration,
-  goalsSummary,
+  edgeCasesSummary,
   openEdgeTests,
   stageSummary,
 } from '../../../../grading/verdict/format.ts';
 import { ConsoleLines } from './console-lines.tsx';
 import { FailureView } from './failure-view.tsx';
-import { GoalsView } from './goals-view.tsx';
+import { GroupsView } from './groups-view.tsx';
 import type { Stepping } from './loop-note.tsx';
 import { StageHelp } from './stage-help.tsx';
 import { StatusIcon } from './status-icon.tsx';
@@ -130,7 +130,7 @@ function CoreResults(props: ResultsProps) {
       ))}
       <ConsoleLines lines={report.console} />
       {features.length > 0 ? (
-        <GoalsView goals={features} lead={leadingFailure(tests)} {...actions} />
+        <GroupsView groups={features} lead={leadingFailure(tests)} {...actions} />
       ) : (
         <TestsView state={coreState(report)} tests={tests} {...actions} />
       )}
@@ -142,7 +142,7 @@ function CoreResults(props: ResultsProps) {
 function EdgeResults(props: ResultsProps) {
   const { report, workspace, id } = props;
   if (openEdgeTests(report).length === 0) return null;
-  const goals = goalsOf(stageOf(props), report.tests);
+  const edgeCases = edgeCasesOf(stageOf(props), report.tests);
   const fold = foldOf(props, 'edge');
   const rules = [...(sectionOf(id)?.querySelectorAll('.edge-cases') ?? [])];
   const showRules = (): void => {
@@ -151,7 +151,7 @@ function EdgeResults(props: ResultsProps) {
   };
   return (
     <details class="folded edge-results" {...fold}>
-      <summary>{goalsSummary(goals, countsEdgeTests(workspace.rubric))}</summary>
+      <summary>{edgeCasesSummary(edgeCases, countsEdgeTests(workspace.rubric))}</summary>
       {fold.open && (
         <>
           <p class="soft">
@@ -162,7 +162,7 @@ function EdgeResults(props: ResultsProps) {
               </button>
             )}
           </p>
-          <GoalsView goals={goals} {...testActions(props)} />
+          <GroupsView groups={edgeCases} {...testActions(props)} />
         </>
       )}
     </details>

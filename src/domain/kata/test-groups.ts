@@ -1,8 +1,8 @@
 import type { TestRef } from '../report.ts';
 import type { Stage } from './kata.ts';
 
-/** A named group of a stage's tests: an optional goal, or a feature. */
-export interface Goal<T> {
+/** A named group of a stage's tests: an edge case, or a feature. */
+export interface TestGroup<T> {
   title: string;
   tests: T[];
 }
@@ -13,18 +13,28 @@ type Phrases = NonNullable<Stage['goals']>;
 type Grouping = Pick<Stage, 'goals' | 'features'>;
 
 /** Groups the edge tests of a stage by its `goals` or, without those, by its `features`. */
-export function goalsOf<T extends TestRef>(stage: Grouping | undefined, tests: readonly T[]): Goal<T>[] {
+export function edgeCasesOf<T extends TestRef>(
+  stage: Grouping | undefined,
+  tests: readonly T[],
+): TestGroup<T>[] {
   const edgeTests = tests.filter(({ edge }) => edge);
   return groupTests(stage?.goals ?? stage?.features ?? {}, edgeTests, 'Handle the edge cases');
 }
 
 /** Groups tests by the `features` of their stage. A stage without features has no groups. */
-export function featuresOf<T extends TestRef>(stage: Grouping | undefined, tests: readonly T[]): Goal<T>[] {
+export function featuresOf<T extends TestRef>(
+  stage: Grouping | undefined,
+  tests: readonly T[],
+): TestGroup<T>[] {
   return stage?.features ? groupTests(stage.features, tests, 'Other tests') : [];
 }
 
 /** A test that no group claims is listed under its outermost `describe`, or else under `otherTitle`. */
-function groupTests<T extends TestRef>(phrases: Phrases, tests: readonly T[], otherTitle: string): Goal<T>[] {
+function groupTests<T extends TestRef>(
+  phrases: Phrases,
+  tests: readonly T[],
+  otherTitle: string,
+): TestGroup<T>[] {
   const groups = new Map(Object.keys(phrases).map((title): [string, T[]] => [title, []]));
   for (const test of tests) {
     const [outermost] = test.path.slice(0, -1);

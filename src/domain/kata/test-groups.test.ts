@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { TestRef } from '../report.ts';
-import { featuresOf, goalsOf } from './goals.ts';
+import { featuresOf, edgeCasesOf } from './test-groups.ts';
 
 const edge = (...path: string[]): TestRef => ({ id: path.join(), stage: 's', path, edge: true });
 
-const titles = (...args: Parameters<typeof goalsOf>) =>
-  goalsOf(...args).map(({ title, tests }) => [title, ...tests.map(({ id }) => id)]);
+const titles = (...args: Parameters<typeof edgeCasesOf>) =>
+  edgeCasesOf(...args).map(({ title, tests }) => [title, ...tests.map(({ id }) => id)]);
 
 it('gives each edge test to the first goal that claims it, and omits empty goals', () => {
   const goals = { Reject: ['RangeError'], Unused: ['nothing'], Keys: ['key'], Rest: [] };
