@@ -21,13 +21,14 @@ test('only a checkout gets a package that provides `node`, and only where one ap
   expect(providers).toMatchObject(Array(3).fill({ dev: true, optional: true }));
 });
 
-test('`engines`, the message for an old Node, the guide and the template state the same minimum', async () => {
+test('`engines`, the message for an old Node, the README, the guide and the template state the same minimum', async () => {
   const minimum = manifest.engines.node.replace('>=', '');
   const [major = 0, minor = 0] = minimum.split('.').map(Number);
   expect(nodeTooOld(`${minimum}.0`, true)).toBeUndefined();
   expect(nodeTooOld(`${major + 2}.0.0`, true)).toBeUndefined();
   for (const text of [
     nodeTooOld(`${major}.${minor - 1}.9`, true),
+    await read('README.md'),
     await read('content/guide/a-course-of-your-own.md'),
     await read('src/cli/templates/course/README.md'),
   ])
