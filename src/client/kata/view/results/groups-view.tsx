@@ -30,7 +30,7 @@ export function GroupsView({ groups, lead, ...actions }: GroupsProps) {
 function GroupView({ group, open, ...actions }: { group: TestGroup<TestReport>; open: boolean } & Actions) {
   const [isOpen, setOpen] = useState(open);
   return (
-    <li class="test test-group">
+    <li class="test result-group">
       <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary class="test-line">
           <StatusIcon of={groupStatus(group)} />
