@@ -1,4 +1,4 @@
-// The engine passes each kata's solutions, and catches a fixed sample of its impostors. `kata check` runs all of them.
+// The engine passes each kata's solutions, and catches its impostors. Each impostor runs only the test that it names.
 import { afterAll, describe, expect, it } from 'vitest';
 import { catchesImpostor } from '../../../src/checks/kata/rules/check-impostor.ts';
 import { failuresIn, testsIn } from '../../../src/checks/kata/rules/check-reports.ts';
@@ -21,10 +21,6 @@ const engine = await writeNodeEngine();
 const pythonRuntime = createNodeRuntime(engine, { pythonPack: await writePythonPack() });
 const pool = createPool(engine);
 afterAll(() => pool.close());
-
-function sampleOf({ impostors }: LoadedKata): LoadedImpostor[] {
-  return impostors;
-}
 
 function expectCaught(report: Report, { stage, test }: LoadedImpostor): void {
   const failed = testsIn(report).filter(catchesImpostor);
@@ -61,7 +57,7 @@ for (const loaded of await loadKatas()) {
       expectSolved(await grade(forSolution(loaded.solution), pool), loaded);
     });
 
-    for (const impostor of sampleOf(loaded)) {
+    for (const impostor of loaded.impostors) {
       it(`catches ${impostor.name}`, async () => {
         expectCaught(await grade(forImpostor(impostor), pool), impostor);
       });
