@@ -25,6 +25,11 @@ export function createRecorder(onResult: (check: CheckResult) => void) {
   const remind = (title: string, reminders: string[]): void => {
     if (reminders.length > 0) add({ title, problems: [], reminders });
   };
+  /** Records a check whose problems are only warnings. */
+  const advise = (title: string, reminders: string[]): boolean => {
+    add({ title, problems: [], ...(reminders.length > 0 && { reminders }) });
+    return true;
+  };
   /**
    * Runs `work` as a check. A `CourseError` is recorded as its problem, and the result is then `undefined`.
    */
@@ -39,7 +44,7 @@ export function createRecorder(onResult: (check: CheckResult) => void) {
       return undefined;
     }
   };
-  return { checks, record, remind, attempt };
+  return { checks, record, remind, advise, attempt };
 }
 
 export type CheckRecorder = ReturnType<typeof createRecorder>;

@@ -85,7 +85,7 @@ export async function* checkKatas(dirs: readonly string[], depth: Depth): AsyncG
 async function checkFiles(
   dir: string,
   depth: Depth,
-  { attempt, record, remind }: CheckRecorder,
+  { attempt, record, remind, advise }: CheckRecorder,
 ): Promise<ReadyKata | undefined> {
   const kata = await attempt('the kata’s files are complete and valid', () => loadKata(dir));
   if (!kata) return undefined;
@@ -99,11 +99,14 @@ async function checkFiles(
     remind('the version matches the files', await releaseReminders([kata]));
     record('the brief and the hints can be rendered', await checkTexts(kata));
     const offences = Object.entries(hidden).flatMap(([path, text]) => lintSuite(`hidden/${path}`, text));
-    record('the suites skip no tests and use no real time, randomness or network', offences);
+    const recordUnlessDraft = kata.kata.draft ? advise : record;
+    recordUnlessDraft('the suites skip no tests and use no real time, randomness or network', offences);
     const { starter, samples, solution, coreSolution, impostors } = kata;
     const code = [starter, samples, solution, coreSolution, impostors.map(({ files }) => files), hidden];
     const errors = await cache.memoize(code, () => [...checkTypes(kata, hidden), ...checkTransform(kata)]);
-    compiles = record('everything compiles under strict TypeScript', errors);
+    // A draft need not follow our compiler's settings, but the engine must be able to run it.
+    const canRun = errors.length === 0 || checkTransform(kata).length === 0;
+    compiles = (canRun ? recordUnlessDraft : record)('everything compiles under strict TypeScript', errors);
   }
   const suites = await attempt('the suites can be bundled', () => bundleSuites(kata));
   if (!suites || !compiles) return undefined;
@@ -152,7 +155,8 @@ async function checkRuns(
   });
   if (depth === 'full' && recorder.checks.every(({ problems }) => problems.length === 0)) {
     const request = { files: kata.solution, stages: suites, limits: kata.kata.limits, stopAtFailure: false };
-    recorder.record(
+    const recordUnlessDraft = kata.kata.draft ? recorder.advise : recorder.record;
+    recordUnlessDraft(
       'the solution passes while its steps are recorded',
       await checkRecorded(request, graderOn(instrumenting(runtime))),
     );

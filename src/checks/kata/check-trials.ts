@@ -17,6 +17,7 @@ import { reportLaterStages } from './report-later-stages.ts';
 import { checkCoreSolution } from './rules/check-core.ts';
 import { checkHints } from './rules/check-hints.ts';
 import {
+  abnormalStarterFailures,
   checkSamples,
   checkSolution,
   checkStarter,
@@ -37,24 +38,35 @@ export async function checkTrials(
   kata: LoadedKata,
   hidden: Files,
   trialsOf: TrialsOf,
-  { record, remind }: CheckRecorder,
+  { record, remind, advise }: CheckRecorder,
   depth: Depth,
 ): Promise<CatchTableRow[]> {
   const stages = kata.kata.stages.map(({ id }) => id);
+  const { draft = false } = kata.kata;
+  const recordUnlessDraft = draft ? advise : record;
   const starter = await trialsOf('starter');
-  record('the starter fails every stage', checkStarter(stages, starter));
+  record('the starter fails every stage', checkStarter(stages, starter, draft));
+  if (draft)
+    remind(
+      'the starter fails with assertions or ordinary errors',
+      starter.filter(isInSourceOrder).flatMap(abnormalStarterFailures),
+    );
   const solution = await trialsOf('solution');
-  record('the solution passes every stage', checkSolution(solution));
+  // Learners always get the source order, so a draft's tests may depend on it.
+  record(
+    'the solution passes every stage',
+    checkSolution(draft ? solution.filter(isInSourceOrder) : solution),
+  );
   if (depth === 'smoke') return [];
   const samples = await trialsOf('solution', 'samples');
   const starterSamples = await trialsOf('starter', 'samples');
   if (samples.length > 0)
     record(
       'the samples pass on the solution, and at least one fails on the starter',
-      checkSamples(samples, starterSamples),
+      checkSamples(samples, starterSamples, draft),
     );
   const solutionReport = (solution[0] as KataTrial).report;
-  record('every test has a unique title', checkTitles(testsIn(solutionReport)));
+  recordUnlessDraft('every test has a unique title', checkTitles(testsIn(solutionReport)));
   if (kata.coreSolution || testsIn(solutionReport).some(({ edge }) => edge)) {
     const [core] = await trialsOf('core-solution');
     record('the core solution passes every core test', checkCoreSolution(solutionReport, core?.report));
@@ -80,7 +92,7 @@ export async function checkTrials(
   reportLaterStages([...impostors.values()].flat(), { record, remind });
 
   const subjects = [starter, solution, ...impostors.values()];
-  record('verdicts are the same in every run and test order', subjects.flatMap(checkDeterminism));
+  recordUnlessDraft('verdicts are the same in every run and test order', subjects.flatMap(checkDeterminism));
   const impostorReports = new Map(
     [...impostors].map(([name, trials]) => [name, (trials[0] as KataTrial).report] as const),
   );
@@ -90,20 +102,21 @@ export async function checkTrials(
   if (depth === 'full')
     record('random tests catch impostors within the first third of their runs', lateDetections);
   const explanationCheck = 'every failure says what was done and why it matters';
-  if (kata.kata.draft)
-    remind(explanationCheck, checkExplanations('starter', (starter[0] as KataTrial).report));
+  if (draft) remind(explanationCheck, checkExplanations('starter', (starter[0] as KataTrial).report));
   else record(explanationCheck, checkAllExplanations(impostorReports));
   const vague = kata.impostors.flatMap((impostor) =>
     checkHeadline(impostor, impostorReports.get(impostor.name) as Report),
   );
   if (kata.kata.subjects) record('headlines say which value is wrong', vague);
   const output = visibleOutput([...subjects.flat(), ...samples, ...starterSamples]);
-  record(
+  recordUnlessDraft(
     'no title or message leaks source code',
     findLeaks(secretLines(kata, hidden), await publicTexts(kata), output),
   );
   return depth === 'full' ? buildCatchTable(solutionReport, impostorReports) : [];
 }
+
+const isInSourceOrder = ({ run }: KataTrial): boolean => run.shuffleSeed === undefined;
 
 const checkAllExplanations = (reports: ReadonlyMap<string, Report>): string[] =>
   [...reports].flatMap(([name, report]) => checkExplanations(`impostors/${name}`, report));

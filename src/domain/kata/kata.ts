@@ -153,7 +153,9 @@ export const kataSchema = z.strictObject({
   draft: z
     .boolean()
     .optional()
-    .describe('if true, missing stories and impostors are reminders in `check`, not errors'),
+    .describe(
+      'if true, `check` only warns about what does not prevent grading, such as type errors and missing impostors',
+    ),
 });
 export type Kata = z.infer<typeof kataSchema>;
 

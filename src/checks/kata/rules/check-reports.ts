@@ -10,23 +10,31 @@ const abnormalKinds: ReadonlySet<Failure['kind']> = new Set(['crash', 'timeout',
 
 /**
  * The starter must fail each stage's core tests when it runs alone, by assertions or an ordinary error that a learner can
- * act on.
+ * act on. A draft's may fail in any way.
  */
-export function checkStarter(stages: readonly string[], trials: readonly KataTrial[]): string[] {
+export function checkStarter(
+  stages: readonly string[],
+  trials: readonly KataTrial[],
+  isDraft = false,
+): string[] {
   return stages.flatMap((id) => {
     const alone = trials.find(({ run }) => run.stages.length === 1 && run.stages[0] === id);
     if (!alone) return [`stage \`${id}\` was not run with the starter`];
     const passed = alone.report.stages.some((stage) => stage.id === id && coreState(stage) === 'passed');
-    const abnormal = failuresIn(alone.report).filter(({ failure }) => abnormalKinds.has(failure.kind));
     return [
       ...(passed ? [`the starter passes stage \`${id}\`: leave the learner something to implement`] : []),
-      ...abnormal.map(
-        ({ place, failure }) =>
-          `${place}: ${failure.message} The starter must fail with an assertion or an ordinary error`,
-      ),
+      ...(isDraft ? [] : abnormalStarterFailures(alone)),
     ];
   });
 }
+
+export const abnormalStarterFailures = ({ report }: KataTrial): string[] =>
+  failuresIn(report)
+    .filter(({ failure }) => abnormalKinds.has(failure.kind))
+    .map(
+      ({ place, failure }) =>
+        `${place}: ${failure.message} The starter must fail with an assertion or an ordinary error`,
+    );
 
 /** The solution must pass every stage, in any test order. */
 export function checkSolution(trials: readonly KataTrial[]): string[] {
@@ -37,12 +45,16 @@ export function checkSolution(trials: readonly KataTrial[]): string[] {
   return [...new Set(problems)];
 }
 
-/** The samples must pass on the solution, and at least one must fail cleanly on the starter. */
-export function checkSamples(onSolution: readonly KataTrial[], onStarter: readonly KataTrial[]): string[] {
+/** The samples must pass on the solution, and at least one must fail on the starter: cleanly, except in a draft. */
+export function checkSamples(
+  onSolution: readonly KataTrial[],
+  onStarter: readonly KataTrial[],
+  isDraft = false,
+): string[] {
   const passes = onStarter.some(({ report }) => report.state === 'passed');
   const abnormal = onStarter
     .flatMap(({ report }) => failuresIn(report))
-    .filter(({ failure }) => abnormalKinds.has(failure.kind));
+    .filter(({ failure }) => !isDraft && abnormalKinds.has(failure.kind));
   return [
     ...checkSolution(onSolution).map((reason) => `on the solution: ${reason}`),
     ...(passes ? ['every sample passes on the starter: add one that shows what is missing'] : []),

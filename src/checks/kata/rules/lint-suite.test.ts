@@ -19,6 +19,10 @@ it.each([
   ['globalThis.setTimeout(done, 5);', 'setTimeout'],
   ['const { setTimeout: wait } = globalThis;', 'setTimeout'],
   ['const clock = { setTimeout };', 'setTimeout'],
+  ['vi.useFakeTimers(); vi.useRealTimers(); setTimeout(tick, 5);', 'setTimeout'],
+  ['it("a", () => { vi.useFakeTimers(); }); it("b", () => { setTimeout(tick, 5); });', 'setTimeout'],
+  ['const wait = () => setTimeout(tick); wait(); vi.useFakeTimers(); wait();', 'setTimeout'],
+  ['vi.useFakeTimers(); Math.random();', 'Math.random'],
   ['await fetch("/x");', 'fetch'],
   ['it("", () => {})', "it('', …)"],
   ['describe(` `, () => {})', "describe(' ', …)"],
@@ -36,6 +40,9 @@ it.each([
   'const app = { async fetch() {} }; app.fetch();',
   'interface Clock { setTimeout(): void; fetch: () => void }',
   'const a = new Date(0); const b = Math.max(1, 2); list.skip(3);',
+  'it("a", () => { vi.useFakeTimers(); setTimeout(tick, 5); vi.useRealTimers(); })',
+  'beforeEach(() => { vi.useFakeTimers(); }); it("a", () => { setInterval(() => Date.now(), 5); })',
+  'const wait = () => setTimeout(tick); it("a", () => { vi.useFakeTimers(); wait(); })',
   'it("takes options", { timeout: 50 }, () => {})',
 ])('finds no violation in %s', (line) => {
   expect(lintSuite('hidden/a.test.ts', line)).toEqual([]);

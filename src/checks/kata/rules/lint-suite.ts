@@ -23,7 +23,7 @@ export function lintSuite(file: string, text: string): string[] {
   const problems: string[] = [];
   const visit = (node: ts.Node): void => {
     const violation = violationOf(node, declared);
-    if (violation !== undefined) {
+    if (violation !== undefined && !(clockViolations.has(violation) && hasFakeTimers(node))) {
       const { line } = source.getLineAndCharacterOfPosition(node.getStart());
       problems.push(`\`${file}:${String(line + 1)}\`: ${violation}`);
     }
@@ -48,6 +48,46 @@ function violationOf(node: ts.Node, declared: ReadonlySet<string>): string | und
 
 const nondeterministic = (name: string): string =>
   `\`${name}\` makes the verdict nondeterministic: use the kit’s clock, random numbers and transport`;
+
+/** What `vi.useFakeTimers()` makes deterministic. */
+const clockViolations: ReadonlySet<string> = new Set(
+  ['setTimeout', 'setInterval', 'setImmediate', 'Date.now', 'new Date()', 'performance.now'].map(
+    nondeterministic,
+  ),
+);
+
+/** Whether timers are fake where `node` runs. In a named helper function, they must be wherever that is used. */
+function hasFakeTimers(node: ts.Node, helpers: readonly string[] = []): boolean {
+  for (let inner = node; !ts.isSourceFile(inner); inner = inner.parent) {
+    const { parent } = inner;
+    const name =
+      ts.isFunctionDeclaration(inner) || ts.isArrowFunction(inner)
+        ? ts.getNameOfDeclaration(inner)
+        : undefined;
+    const uses = name && ts.isIdentifier(name) && !helpers.includes(name.text) ? usesOf(name, inner) : [];
+    if (uses.length > 0) return uses.every((use) => hasFakeTimers(use, [...helpers, use.text]));
+    if (!ts.isBlock(parent) && !ts.isSourceFile(parent)) continue;
+    const earlier = parent.statements.filter(({ end }) => end <= node.pos).map((each) => each.getText());
+    const latest = earlier.findLast((text) => /^vi\.use(?:Fake|Real)Timers\(/.test(text));
+    if (latest !== undefined) return latest.startsWith('vi.useFake');
+    if (
+      parent.statements.some((each) => /^before(?:Each|All)\([^]*\bvi\.useFakeTimers\(/.test(each.getText()))
+    )
+      return true;
+  }
+  return false;
+}
+
+/** The other occurrences of a function's name, outside that function. */
+function usesOf(name: ts.Identifier, declaration: ts.Node): ts.Identifier[] {
+  const uses: ts.Identifier[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isIdentifier(node) && node !== name && node.text === name.text) uses.push(node);
+    if (node !== declaration) ts.forEachChild(node, visit);
+  };
+  visit(name.getSourceFile());
+  return uses;
+}
 
 /** `a.b` and `a['b']`. */
 function accessOf(node: ts.Node): { object: ts.Expression; member: string } | undefined {

@@ -29,7 +29,6 @@ it('reports each error in any folder once, with file and line', async () => {
   const places = problems.map((problem) => /^[^`]*`[^`]+`/.exec(problem)?.[0]);
   expect(new Set(places)).toEqual(
     new Set([
-      '`starter/counter.ts:1`',
       'with the starter, `samples/counter.test.ts:4`',
       '`solution/util.ts:1`',
       '`solution/util.ts:2`',

@@ -22,7 +22,6 @@ const options: ts.CompilerOptions = {
   strict: true,
   // The engine's transform erases types file by file.
   isolatedModules: true,
-  erasableSyntaxOnly: true,
   allowImportingTsExtensions: true,
   skipLibCheck: true,
   noEmit: true,
