@@ -32,4 +32,11 @@ export interface CommandOptions {
   revealPrivate?: boolean;
   column?: string;
   separator?: string;
+  tests?: string[];
+  starter?: string[];
+  solution?: string[];
+  helpers?: string[];
+  setup?: string[];
+  instructions?: string[];
+  slug?: string;
 }

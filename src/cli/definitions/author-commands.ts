@@ -125,10 +125,19 @@ const kataCommands = {
   import: {
     description: 'create draft katas from an exercise with Vitest or Jest tests, or from a folder of them',
     details:
-      'Reads the tests, the files that they import, and the instructions in `.docs/` or `README.md`. Exercism’s layout is supported. For a draft, `kata check` reports missing stories and impostors as warnings.',
-    arguments: '<folder>',
-    run: async ([folder = ''], options) =>
-      (await import('../import/import-command.ts')).importCommand(await katasFolder(options), folder),
+      'Finds the tests, the starter, the solution, the helpers and the instructions, and prints what it took for each. Creates the draft only if the solution passes every test and the starter fails; otherwise it lists the obstacles and changes nothing. If a folder holds the files of several exercises, pass one exercise’s file. The paths in options are relative to the exercise’s folder, or else to the current one.',
+    arguments: '<path>',
+    options: [
+      option('--tests <paths...>', 'the suites, or their folder; each suite becomes a stage'),
+      option('--starter <paths...>', 'the unsolved files, or their folder'),
+      option('--solution <paths...>', 'the solved files, or their folder'),
+      option('--helpers <paths...>', 'files or folders that learners are given as they are'),
+      option('--setup <files...>', 'files that run before each suite'),
+      option('--instructions <files...>', 'the text of the brief, in Markdown'),
+      option('--slug <slug>', 'the name of the kata (default: that of the exercise)'),
+    ],
+    run: async ([path = ''], options) =>
+      (await import('../import/import-command.ts')).importCommand(await katasFolder(options), path, options),
   },
 } satisfies CliCommands;
 

@@ -48,7 +48,6 @@ describe('count', () => {
 
 test('derives a starter from a solution that is in another folder than its tests', async () => {
   await writeFiles(join(temp, 'Sum Up'), {
-    // Exercises often contain skipped tests, which the import must handle.
     'test/sum.spec.ts': `import { sum } from '../src/sum';
 test('adds', () => expect(sum(1, 2)).toBe(3));
 test.skip('adds nothing', () => expect(sum()).toBe(0));
@@ -63,7 +62,7 @@ test.skip('adds nothing', () => expect(sum()).toBe(0));
   expect(Object.keys(solution)).toEqual(['add.ts', 'sum.ts']);
   expect(solution['sum.ts']).toContain('reduce');
   expect(starter['sum.ts']).not.toContain('reduce');
-  expect(starter['add.ts']).not.toContain('a + b');
+  expect(starter['add.ts']).toContain('a + b');
   expect(samples['sum.test.ts']).toMatch(/import \{ expect, test \} from .vitest.;[^]*adds/);
   expect(samples['sum.test.ts']).not.toContain('adds nothing');
 });
@@ -116,5 +115,5 @@ test('imports a folder of exercises, in JavaScript too, and writes only the draf
   const { checks, tests } = await checkKata(join(katas, 'halve'));
   expect(checks.flatMap(({ problems }) => problems)).toEqual([]);
   expect(tests).toHaveLength(2);
-  expect(await readFile(join(katas, 'halve/hidden/halve.test.ts'), 'utf8')).toMatch(/\/\/ +test\.skip\(/);
+  expect(await readFile(join(katas, 'halve/hidden/halve.test.ts'), 'utf8')).toMatch(/\/\/ +test\(.takes an hour/);
 });

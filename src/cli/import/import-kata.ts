@@ -1,151 +1,201 @@
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
-import { format, resolveConfig } from 'prettier';
-import { checkTexts } from '../../checks/kata/rules/check-texts.ts';
-import { checkImpostorNames } from '../../loaders/katas/impostor-names.ts';
-import { loadKata } from '../../loaders/katas/katas.ts';
-import { displayPath } from '../../loaders/problems.ts';
+import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import { CourseError } from '../../domain/course-error.ts';
-import type { Files } from '../../domain/files.ts';
-import { shorten, titleOf } from '../scaffold.ts';
-import { stubOutFunctions, keepFirstTest, convertToVitest } from './rewrite-tests.ts';
-import { readExercise, type ImportedExercise } from './read-exercise.ts';
+import { listKatas } from '../../loaders/katas/katas.ts';
+import { displayPath } from '../../loaders/problems.ts';
+import { newFolder } from '../scaffold.ts';
+import { writeDraft, type Draft } from './draft.ts';
+import { pathIn, type Finding } from './finding.ts';
+import { findSuites, testFilesIn } from './layout/find-tests.ts';
+import { readExercismConfig } from './layout/instructions.ts';
+import { isSameTopic, plainStem, slugOf, topicOf } from './layout/names.ts';
+import { readTestSettings } from './layout/project.ts';
+import { isPair, readExercise, type Suite } from './layout/read-exercise.ts';
+import { foldersAbove, isFile, isInside, readSource, sourcesIn } from './layout/sources.ts';
+import { hasTypeAssertions, typesRemedy } from './obstacles.ts';
+import { trySuites, type Attempt, type ImportContext } from './try-suites.ts';
+
+export const roleOptions = ['tests', 'starter', 'solution', 'helpers', 'setup', 'instructions'] as const;
+type Role = (typeof roleOptions)[number];
+
+/** The paths are relative to the exercise's folder, or else to the working directory. */
+export interface ImportOptions extends Partial<Record<Role, string[]>> {
+  slug?: string;
+}
+
+export interface ImportResult extends Attempt {
+  context: ImportContext;
+}
 
 /**
- * Creates a draft kata from an exercise with Vitest or Jest tests. Throws a `CourseError`, and writes nothing, if the
- * folder holds no exercise, the kata already exists or the draft would not load.
+ * Creates a draft kata from the exercise in the file or folder `target`, unless the result has obstacles. Throws a
+ * `CourseError` if there is no exercise, or an option names no file.
  */
-export async function importKata(katas: string, folder: string): Promise<{ dir: string; slug: string }> {
-  const exercise = await readExercise(resolve(folder));
-  const slug = slugOf(exercise.name);
-  const dir = join(katas, slug);
-  if (existsSync(dir))
+export async function importKata(
+  katas: string,
+  target: string,
+  options: ImportOptions = {},
+): Promise<ImportResult> {
+  if (!existsSync(target))
     throw new CourseError(
-      `\`${displayPath(dir)}\` already exists`,
-      'Rename the exercise’s folder, or remove this one.',
+      `There is no folder \`${displayPath(target)}\``,
+      'Pass the folder that contains the exercise.',
     );
+  const dir = isFile(target) ? dirname(target) : target;
+  const named = (role: Role): string[] => (options[role] ?? []).map((path) => locate(path, dir, role));
+  const { blurb, solutions } = await readExercismConfig(dir);
+  const slug = options.slug ?? defaultSlug(target);
+  const context: ImportContext = {
+    target,
+    dir,
+    destination: options.slug === undefined ? join(katas, slug) : newFolder(katas, slug),
+    starter: named('starter'),
+    solution: named('solution'),
+    helpers: named('helpers'),
+    instructions: named('instructions'),
+    blurb,
+    listedSolutions: solutions,
+    setupFilesOf: (suite) => (options.setup ? named('setup') : readTestSettings(suite).setupFiles),
+  };
+  const { suites, notes } = options.tests
+    ? { suites: [...new Set(named('tests').flatMap(testFilesIn))], notes: [] }
+    : relevantSuites(context);
+  if (suites.length === 0) throw noTestsError(named('tests')[0] ?? target);
+  const attempt = await tryWithoutUnrelated(suites, context, options);
+  attempt.notes.push(...notes);
+  attempt.obstacles.push(...unusedOptions(attempt, context));
+  if (existsSync(context.destination) || (await listKatas(katas)).includes(slug))
+    attempt.obstacles.push({
+      message: `The kata \`${slug}\` already exists. Choose another name with \`--slug\`, or remove that kata.`,
+    });
+  if (attempt.draft && attempt.obstacles.length === 0) await install(attempt.draft, katas);
+  return { ...attempt, context };
+}
+
+function locate(path: string, dir: string, role: Role): string {
+  const needsFile = role === 'setup' || role === 'instructions';
+  const found = [resolve(dir, path), resolve(path)].find(needsFile ? isFile : existsSync);
+  if (found !== undefined) return found;
+  throw new CourseError(
+    `\`--${role}\`: there is no ${needsFile ? 'file' : 'file or folder'} \`${path}\``,
+    'Give its path from the exercise’s folder, or from the current one.',
+  );
+}
+
+/** Names such as `src` and `test.js` say nothing, so the folder above is used. */
+export function defaultSlug(target: string): string {
+  const named = foldersAbove(target, 2).find((path) => topicOf(path) !== '') ?? target;
+  return slugOf(isFile(named) ? plainStem(named) : basename(named).replace(/\.(?:problem|solution)\b/, ''));
+}
+
+function noTestsError(path: string): CourseError {
+  const testsTypes = sourcesIn(path).some((file) => hasTypeAssertions(readSource(file).text));
+  return new CourseError(
+    `\`${displayPath(path)}\` has no JavaScript or TypeScript that calls \`test\` or \`it\``,
+    testsTypes ? typesRemedy : 'If the tests are elsewhere, name them with `--tests`.',
+  );
+}
+
+/** The exercise's suites, without those that test nothing that learners write. */
+function relevantSuites(context: ImportContext): { suites: string[]; notes: Finding[] } {
+  const found = findSuites(context.target);
+  const { suites } = readExercise(found.suites, context);
+  const isUnreadable = (suite: Suite): boolean => readSource(suite.path).problem !== undefined;
+  const idle = suites.filter(
+    (suite) => suite.tasks.length === 0 && !isUnreadable(suite) && !isSameTopic(suite.path, context.target),
+  );
+  if (idle.length === suites.length) return found;
+  const message = 'Left out, because it imports none of the files that learners write.';
+  return {
+    suites: suites.filter((suite) => !idle.includes(suite)).map(({ path }) => path),
+    notes: [...found.notes, ...idle.map(({ path }) => ({ file: path, message }))],
+  };
+}
+
+/**
+ * After an attempt in which only some suites have obstacles, tries the others alone. That is the import if the former
+ * are unrelated to them. Otherwise it finds the remaining obstacles.
+ */
+async function tryWithoutUnrelated(
+  paths: readonly string[],
+  context: ImportContext,
+  options: ImportOptions,
+): Promise<Attempt> {
+  const attempt = await (options.setup ? trySuites : tryWithOptionalSetup)(paths, context);
+  const { suites } = attempt.exercise;
+  const obstacleOf = ({ files }: Suite): Finding | undefined =>
+    attempt.obstacles.find(({ file = '' }) => files.includes(file));
+  const blocked = suites.filter(obstacleOf);
+  const others = suites.filter((suite) => !blocked.includes(suite));
+  if (blocked.length === 0 || others.length === 0) return attempt;
+  const rest = await tryWithoutUnrelated(
+    others.map(({ path }) => path),
+    context,
+    options,
+  );
+  const kept = rest.exercise.suites;
+  if (rest.obstacles.length > 0) return { ...attempt, obstacles: [...attempt.obstacles, ...rest.obstacles] };
+  if (options.tests || !blocked.every((suite) => isUnrelated(suite, kept, context))) {
+    const option = ['--tests', ...kept.map(({ path }) => pathIn(context.dir, path))].join(' ');
+    return {
+      ...attempt,
+      notes: [
+        ...attempt.notes,
+        { message: `The other suites work. To import only those, add \`${option}\`.` },
+      ],
+    };
+  }
+  const notes = blocked.map((suite) => ({
+    file: suite.path,
+    message: `Left out, because it tests other code and has an obstacle. ${obstacleOf(suite)?.message ?? ''}`,
+  }));
+  return { ...rest, notes: [...rest.notes, ...notes] };
+}
+
+function isUnrelated(suite: Suite, others: readonly Suite[], { target }: ImportContext): boolean {
+  const isMain = ({ path, tasks }: Suite): boolean =>
+    isSameTopic(path, target) || tasks.some((task) => isPair(task) || isSameTopic(task.path, target));
+  const otherTasks = others.flatMap(({ tasks }) => tasks).map(({ solution }) => solution);
+  // Unless the main suite is known, this one may be it, and the others may only test its helpers.
+  const used = others.some(isMain) ? suite.tasks.map(({ solution }) => solution) : suite.files;
+  return !isMain(suite) && !used.some((file) => otherTasks.includes(file));
+}
+
+/** A project's setup file serves all its suites, and often loads something that these ones do not need. */
+async function tryWithOptionalSetup(paths: readonly string[], context: ImportContext): Promise<Attempt> {
+  const attempt = await trySuites(paths, context);
+  const setupFiles = paths.flatMap(context.setupFilesOf);
+  if (attempt.obstacles.length === 0 || setupFiles.length === 0) return attempt;
+  const without = await trySuites(paths, { ...context, setupFilesOf: () => [] });
+  const message = `Left out, because the solution passes only without this setup file. ${attempt.obstacles[0]?.message ?? ''}`;
+  without.notes.push(...setupFiles.map((file) => ({ file, message })));
+  return without.obstacles.length === 0 ? without : attempt;
+}
+
+function unusedOptions({ exercise }: Attempt, context: ImportContext): Finding[] {
+  return (['starter', 'solution', 'helpers'] as const).flatMap((role) => {
+    const used = exercise.code.flatMap((file) => (role === 'helpers' ? file.all : (file[role] ?? [])));
+    const unused = context[role].filter((named) => !used.some((path) => isInside(named, path)));
+    const remedy =
+      role === 'starter'
+        ? 'Name an unsolved version of one, and the solved one with `--solution`.'
+        : 'Name another file, or other tests with `--tests`.';
+    return unused.map((file) => ({
+      file,
+      message: `\`--${role}\` names this, but it fits no file that the tests import. ${remedy}`,
+    }));
+  });
+}
+
+async function install(draft: Draft, katas: string): Promise<void> {
   await mkdir(katas, { recursive: true });
   // A course ignores dot folders, so an interrupted import leaves no broken kata.
   const staging = await mkdtemp(join(katas, '.import-'));
-  const staged = join(staging, slug);
   try {
-    await writeDraft(staged, draft(exercise, slug));
-    const problems = await loadProblems(staged);
-    if (problems.length > 0)
-      throw new CourseError(
-        `\`${displayPath(resolve(folder))}\` was not imported, because its draft would not load:\n${problems.join('\n').replaceAll(`${displayPath(staging)}/`, '')}`,
-        'Fix that in the exercise, and import it again.',
-      );
-    await rename(staged, dir);
+    await writeDraft(draft, join(staging, draft.slug));
+    await rename(join(staging, draft.slug), draft.destination);
   } finally {
     await rm(staging, { recursive: true });
   }
-  return { dir, slug };
 }
-
-async function writeDraft(dir: string, files: Files): Promise<void> {
-  for (const [path, text] of Object.entries(files)) {
-    const file = join(dir, path);
-    await mkdir(dirname(file), { recursive: true });
-    const style = await resolveConfig(file);
-    // Prettier would undo the escapes in MDX. A file that it cannot parse is reported when the draft is loaded.
-    const formatted = path.endsWith('.mdx')
-      ? text
-      : await format(text, { ...style, filepath: file }).catch(() => text);
-    await writeFile(file, formatted);
-  }
-}
-
-/** Does with the kata what a build does. */
-async function loadProblems(dir: string): Promise<string[]> {
-  try {
-    const kata = await loadKata(dir);
-    await checkImpostorNames(kata);
-    return await checkTexts(kata);
-  } catch (error) {
-    if (!(error instanceof CourseError)) throw error;
-    return [error.message.slice(0, -error.hint.length).trimEnd()];
-  }
-}
-
-function draft(exercise: ImportedExercise, slug: string): Files {
-  const { tests, solution, stub, instructions, blurb, entry, isJavaScript } = exercise;
-  const title = titleOf(slug);
-  const suites = Object.entries(tests).map(([path, text]) => ({
-    path,
-    text: convertToVitest(text),
-    id: slugOf(path.replace(/\.test\.ts$/, '')),
-  }));
-  const stages = suites.map(({ id, path }) => ({
-    id,
-    title: suites.length === 1 ? title : titleOf(id),
-    suite: path,
-  }));
-  // A kata's files are TypeScript, which runs JavaScript but would report its missing types.
-  const header = isJavaScript ? '// @ts-nocheck\n' : '';
-  const inFolder = (part: string, files: Files): Files =>
-    Object.fromEntries(Object.entries(files).map(([path, text]) => [`${part}/${path}`, header + text]));
-  const kata = {
-    $schema: '../kata.schema.json',
-    slug,
-    title,
-    summary: summaryOf(title, blurb),
-    difficulty: 'easy',
-    concepts: [title.toLowerCase()],
-    lessons: [],
-    entry,
-    stages,
-    version: 1,
-    draft: true,
-  };
-  const stageTexts = stages.map(({ id }) => `<Stage id="${id}">\n\nAll of the above.\n\n</Stage>\n`);
-  const starter = Object.entries(solution).map(([path, text]) => [path, stubOutFunctions(text)]);
-  return {
-    'kata.json': JSON.stringify(kata),
-    'tsconfig.json': '{ "extends": "../tsconfig.base.json" }',
-    'brief.mdx': [markdownToMdx(instructions) || `Build ${title}.`, ...stageTexts].join('\n\n'),
-    ...inFolder('starter', stub ?? (Object.fromEntries(starter) as Files)),
-    ...inFolder('solution', solution),
-    ...inFolder('hidden', Object.fromEntries(suites.map(({ path, text }) => [path, text]))),
-    ...inFolder(
-      'samples',
-      Object.fromEntries(suites.slice(0, 1).map(({ path, text }) => [path, keepFirstTest(text)])),
-    ),
-  };
-}
-
-const slugOf = (name: string): string =>
-  name
-    .replace(/([a-z])([A-Z])/g, '$1-$2')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^[^a-z]+|-$/g, '') || 'exercise';
-
-/** `kata.json` needs 20 to 240 characters. */
-const summaryOf = (title: string, blurb = ''): string =>
-  blurb.length >= 20
-    ? shorten(blurb, 240)
-    : `${blurb || `${title}.`} Describe in one sentence what is built here and why.`;
-
-/** Escapes `<` and `{` outside code, where MDX would read them as a tag or an expression. */
-const markdownToMdx = (markdown: string): string =>
-  markdown
-    .replace(/<!--[\s\S]*?-->/g, '')
-    // Exercism's notes are prose in a fence.
-    .replace(/^(~~~+|```+)exercism\/\w+\n([\s\S]*?)^\1$/gm, '$2')
-    // The page already shows the kata's title.
-    .replace(/^\s*# .*\n/, '')
-    .split(/(^ *```[\s\S]*?^ *```|^~~~[\s\S]*?^~~~+|``[^\n]+?``|`[^`\n]+`)/m)
-    .map((piece, index) => (index % 2 === 1 ? piece : escapeProse(piece)))
-    .join('')
-    .trim();
-
-/** Also demotes headings to `###`, because the higher levels of a brief belong to the stages. */
-const escapeProse = (prose: string): string =>
-  prose
-    .replace(/<(https?:[^>\s]+)>/g, '[$1]($1)')
-    .replace(/(?<!\\)[<{]/g, '\\$&')
-    // MDX would read an unindented paragraph that starts with either word as code.
-    .replace(/^(?=(?:import|export)\s)/gm, ' ')
-    .replace(/^##? /gm, '### ');

@@ -1,0 +1,267 @@
+/** Converts a Jest or Vitest suite, or one of its support files, to Vitest with explicit imports. */
+import ts from 'typescript';
+import { quoteAll } from '../finding.ts';
+import {
+  applyEdits,
+  chainOf,
+  declaredNames,
+  descendants,
+  globalReferences,
+  hasModifier,
+  insert,
+  isAssignment,
+  isCallback,
+  isReference,
+  parse,
+  replace,
+  wrap,
+  type Callback,
+  type TextEdit,
+} from '../syntax.ts';
+import { findImports, isImportStatement, isTestFramework, isTypeTester } from './imports.ts';
+import { isHook, isTest, isTestOrGroup, optionsOf } from './test-sites.ts';
+
+interface Conversion {
+  edit: (tree: ts.SourceFile) => TextEdit[];
+  /** What the author is told if there are edits. */
+  note?: string;
+  isOnlyForJest?: true;
+}
+
+const conversions: Conversion[] = [
+  { edit: removeJestImports },
+  { edit: enableTests },
+  { edit: replaceJestObject, note: '`jest` became `vi`.' },
+  {
+    edit: waitForDone,
+    note: 'Tests and hooks that take a `done` callback now return a promise that waits for it.',
+  },
+  { edit: awaitAssertions, note: 'Assertions with `resolves` or `rejects` are now awaited.' },
+  { edit: replaceTypeTesters },
+  {
+    edit: discardHookResults,
+    note: 'Hooks no longer return a value, which Vitest would call as a teardown function.',
+    isOnlyForJest: true,
+  },
+  {
+    edit: compareErrorsByMessage,
+    note: '`toThrow(new Error(…))` was rewritten to compare only the message, as in Jest.',
+    isOnlyForJest: true,
+  },
+  { edit: updateInlineSnapshots, note: 'Inline snapshots now have Vitest’s format.', isOnlyForJest: true },
+];
+
+/** Enables every skipped test. `isJest` says whose rules apply where the two frameworks differ. */
+export function convertSuite(original: string, isJest: boolean): { text: string; notes: string[] } {
+  const notes: string[] = [];
+  let text = original;
+  for (const { edit, note, isOnlyForJest } of conversions) {
+    const edits = isOnlyForJest && !isJest ? [] : edit(parse(text));
+    if (note && edits.length > 0) notes.push(note);
+    text = applyEdits(text, edits);
+  }
+  const globals = globalReferences(parse(text));
+  const undeclared = new Set(globals.filter(isImplicitGlobal).map((name) => name.text));
+  if (undeclared.size > 0) {
+    notes.push(`Strict mode needs a declaration of ${quoteAll(undeclared)}, which was added.`);
+    text = `let ${[...undeclared].join(', ')};\n${text}`;
+  }
+  return { text: vitestImport(globals) + text.trimStart(), notes };
+}
+
+const vitestGlobals =
+  'afterAll afterEach assert assertType beforeAll beforeEach describe expect expectTypeOf it onTestFailed onTestFinished suite test vi vitest'.split(
+    ' ',
+  );
+
+function vitestImport(globals: readonly ts.Identifier[]): string {
+  const isUsed = (name: string): boolean => globals.some(({ text }) => text === name);
+  const names = vitestGlobals.filter(isUsed).join(', ');
+  if (names === '') return '';
+  const isCommonJs = isUsed('module') || isUsed('exports');
+  return isCommonJs ? `const { ${names} } = require('vitest');\n` : `import { ${names} } from 'vitest';\n`;
+}
+
+/** Whether a reference to a global creates it, which only sloppy mode allows. */
+function isImplicitGlobal(name: ts.Identifier): boolean {
+  const { parent, text } = name;
+  if (text in globalThis || text === 'exports') return false;
+  if (ts.isForOfStatement(parent) || ts.isForInStatement(parent)) return parent.initializer === name;
+  return isAssignment(parent) && parent.left === name;
+}
+
+const callsIn = (tree: ts.Node): ts.CallExpression[] => descendants(tree).filter(ts.isCallExpression);
+
+const importsFrom = (
+  tree: ts.SourceFile,
+  matches: (specifier: string | undefined) => boolean,
+): ts.Statement[] =>
+  tree.statements
+    .filter(isImportStatement)
+    .filter((node) => findImports(node).every(({ specifier }) => matches(specifier)));
+
+function removeJestImports(tree: ts.SourceFile): TextEdit[] {
+  return importsFrom(tree, (name) => isTestFramework(name) && name !== 'vitest').map((node) =>
+    replace(node, ''),
+  );
+}
+
+/** Their functions do nothing at run time. */
+function replaceTypeTesters(tree: ts.SourceFile): TextEdit[] {
+  const standIn = (name: string): string => `function ${name}<T>(_value?: T): void {}`;
+  return importsFrom(tree, isTypeTester).map((node) =>
+    replace(node, declaredNames(node).map(standIn).join('\n')),
+  );
+}
+
+function enableTests(tree: ts.SourceFile): TextEdit[] {
+  return callsIn(tree)
+    .filter(isTestOrGroup)
+    .flatMap((call) => {
+      const switches = optionsOf(call).filter(({ name }) => /^(?:skip|only)$/.test(name?.getText() ?? ''));
+      const removals = switches.map((option) => {
+        const [comma = ''] = /^\s*,/.exec(tree.text.slice(option.end)) ?? [];
+        return { ...replace(option, ''), end: option.end + comma.length };
+      });
+      return call.arguments.length < 2
+        ? []
+        : [replace(call.expression, enabledCallee(call.expression)), ...removals];
+    });
+}
+
+function enabledCallee(node: ts.Expression): string {
+  if (ts.isTaggedTemplateExpression(node)) return enabledCallee(node.tag) + node.template.getText();
+  if (ts.isCallExpression(node)) {
+    const isCondition = /^(?:skipIf|runIf)$/.test(chainOf(node).at(-1) ?? '');
+    const rest = node.getText().slice(node.expression.getWidth());
+    return enabledCallee(node.expression) + (isCondition ? '' : rest);
+  }
+  if (!ts.isPropertyAccessExpression(node)) return node.getText().replace(/^[xf]/, '');
+  const member = node.name.text.replace('failing', 'fails');
+  const isSwitch = /^(?:only|skip|skipIf|runIf|todo)$/.test(member);
+  return enabledCallee(node.expression) + (isSwitch ? '' : `.${member}`);
+}
+
+function replaceJestObject(tree: ts.SourceFile): TextEdit[] {
+  const uses = descendants(tree).filter((node) => isReference(node) && node.text === 'jest');
+  return uses.map((node) => {
+    if (ts.isQualifiedName(node.parent)) return replace(node, "import('vitest')");
+    const call = node.parent.parent;
+    // The time limit moves to `kata.json`.
+    if (node.parent.getText() === 'jest.setTimeout') return replace(call, 'undefined');
+    if (/^jest\.useFakeTimers\(['"]/.test(call.getText())) return replace(call, 'vi.useFakeTimers()');
+    return replace(node, 'vi');
+  });
+}
+
+/** It ends when `done` has been called and the body has returned, so an error after `done()` still counts. */
+const doneAdapter = `
+
+/** Adapts a test or a hook whose last parameter is a callback, as in Jest. */
+function withDone(body: (...parameters: any[]) => unknown) {
+  return async function () {
+    const values = [...arguments].slice(0, body.length - 1);
+    let done: unknown;
+    const called = new Promise<void>((resolve, reject) => {
+      done = Object.assign((error?: unknown) => (error ? reject(error) : resolve()), { fail: reject });
+    });
+    await Promise.all([called, body(...values, done)]);
+  };
+}
+`;
+
+function waitForDone(tree: ts.SourceFile): TextEdit[] {
+  const calls = callsIn(tree).filter((call) => isTest(call) || isHook(call));
+  const bodies = calls.flatMap((call) =>
+    call.arguments.slice(isHook(call) ? 0 : 1).filter((body) => takesDone(call, body)),
+  );
+  if (bodies.length === 0) return [];
+  return [...bodies.flatMap((body) => wrap(body, 'withDone(', ')')), insert(tree.end, doneAdapter)];
+}
+
+/** Vitest passes a context where Jest passes `done`, and `each` passes its values first. */
+function takesDone(call: ts.CallExpression, argument: ts.Node): boolean {
+  const body = functionOf(argument);
+  const name = body?.parameters.at(-1)?.name;
+  if (!body || !name || !ts.isIdentifier(name)) return false;
+  const uses = descendants(body).filter((node) => isReference(node) && node.text === name.text);
+  const isCalled = uses.some((use) => ts.isCallExpression(use.parent) && use.parent.expression === use);
+  if (chainOf(call).some((member) => member === 'each' || member === 'for'))
+    return name.text === 'done' && isCalled;
+  return (
+    isCalled ||
+    (uses.length > 0 &&
+      !/^(?:t|ctx|context|suite)$/.test(name.text) &&
+      uses.some(({ parent }) => ts.isCallExpression(parent)))
+  );
+}
+
+/** The function that an argument is, or names. */
+function functionOf(node: ts.Node): Callback | ts.FunctionDeclaration | undefined {
+  if (!ts.isIdentifier(node)) return isCallback(node) ? node : undefined;
+  const functions = descendants(node.getSourceFile()).filter(
+    (each) => isCallback(each) || ts.isFunctionDeclaration(each),
+  );
+  return functions.find((each) => ts.getNameOfDeclaration(each)?.getText() === node.text);
+}
+
+/** Without `await`, the test could end before its assertion fails. Later statements may settle the promise, so it is awaited last. */
+function awaitAssertions(tree: ts.SourceFile): TextEdit[] {
+  const tests = callsIn(tree)
+    .filter(isTest)
+    .flatMap((call) => call.arguments.filter(isCallback));
+  return tests.flatMap((test) => {
+    const { body } = test;
+    const isPending = (node: ts.ExpressionStatement): boolean =>
+      /^expect\.(?:resolves|rejects)\./.test(chainOf(node.expression).join('.'));
+    const pending = descendants(body).filter(ts.isExpressionStatement).filter(isPending);
+    if (pending.length === 0 || !ts.isBlock(body)) return [];
+    return [
+      ...asAsync(test),
+      insert(body.getStart() + 1, '\nconst pendingAssertions: unknown[] = [];'),
+      ...pending.flatMap(({ expression }) => wrap(expression, 'pendingAssertions.push(', ')')),
+      insert(body.end - 1, ';await Promise.all(pendingAssertions);\n'),
+    ];
+  });
+}
+
+const asAsync = (callback: Callback): TextEdit[] =>
+  hasModifier(callback, ts.SyntaxKind.AsyncKeyword) ? [] : [insert(callback.getStart(), 'async ')];
+
+function discardHookResults(tree: ts.SourceFile): TextEdit[] {
+  const setups = callsIn(tree).filter((call) => isHook(call) && call.getText().startsWith('before'));
+  return setups.flatMap(({ arguments: [hook] }) => {
+    const body = hook && functionOf(hook)?.body;
+    if (!hook || !body) return [];
+    if (isCallback(hook) && !ts.isBlock(body)) return [...asAsync(hook), ...wrap(body, '{ await (', '); }')];
+    const isOwnReturn = (node: ts.Node): boolean =>
+      ts.isReturnStatement(node) && ts.findAncestor(node, isFunction) === body.parent;
+    const returns = !ts.isBlock(body) || descendants(body).some(isOwnReturn);
+    return returns ? wrap(hook, 'async () => { await (', ')(); }') : [];
+  });
+}
+
+const isFunction = (node: ts.Node): boolean => ts.isFunctionLike(node);
+
+/** Jest's `toThrow(new Error(message))` compares only the message. Vitest's also compares the class. */
+function compareErrorsByMessage(tree: ts.SourceFile): TextEdit[] {
+  const assertions = callsIn(tree).filter((call) => /^toThrow(?:Error)?$/.test(chainOf(call).at(-1) ?? ''));
+  return assertions.flatMap(({ arguments: [error] }) =>
+    error && ts.isNewExpression(error) && error.expression.getText().endsWith('Error')
+      ? wrap(error, 'expect.objectContaining({ message: (', ').message })')
+      : [],
+  );
+}
+
+function updateInlineSnapshots(tree: ts.SourceFile): TextEdit[] {
+  const assertions = callsIn(tree).filter((call) => chainOf(call).at(-1) === 'toMatchInlineSnapshot');
+  const snapshots = assertions.flatMap((call) => call.arguments.filter(ts.isStringLiteralLike));
+  return snapshots.flatMap((snapshot) => {
+    const updated = withoutBasicPrototypes(snapshot.getText());
+    return updated === snapshot.getText() ? [] : [replace(snapshot, updated)];
+  });
+}
+
+/** Before version 29, Jest wrote `Object {` and `Array [` in snapshots. */
+export const withoutBasicPrototypes = (snapshot: string): string =>
+  snapshot.replace(/\b(?:Object (?=\{\}?,?(?:`;?)?$)|Array (?=\[\]?,?(?:`;?)?$))/gm, '');

@@ -1,0 +1,169 @@
+/** Converts an exercise's code to the files of a kata, where everything lies in one folder and ends in `.ts`. */
+import { basename, dirname, join } from 'node:path';
+import { isSettingsFile, type Files } from '../../../domain/files.ts';
+import type { Finding } from '../finding.ts';
+import { isJavaScript, isJson, isTestName, plainStem, stemOf, topicOf } from '../layout/names.ts';
+import { readTestSettings } from '../layout/project.ts';
+import { codeFileAt, isPair, type CodeFile, type Exercise, type Suite } from '../layout/read-exercise.ts';
+import { isFile, readSource } from '../layout/sources.ts';
+import { hasFunctions, parse } from '../syntax.ts';
+import { convertSuite, withoutBasicPrototypes } from './convert-suite.ts';
+import { rewriteImports } from './imports.ts';
+import { splitTests } from './split-tests.ts';
+import { emptyFunctions, stubOutFunctions } from './stub-out.ts';
+import { findTestSites, type TestSite } from './test-sites.ts';
+
+export interface ConvertedSuite {
+  source: Suite;
+  /** Its file name in `hidden/`. */
+  name: string;
+  /** With every test enabled. */
+  text: string;
+  /** As the exercise has them. */
+  sites: TestSite[];
+  /** The main file that it tests. */
+  entry: string;
+}
+
+export interface KataFiles {
+  suites: ConvertedSuite[];
+  /** The rest of `hidden/`. */
+  support: Files;
+  starter: Files;
+  solution: Files;
+  /** A submission whose functions do nothing. */
+  empty: Files;
+  notes: Finding[];
+}
+
+/** The name of each file in the kata. Support files are known by their paths. */
+type Names = Map<CodeFile | Suite | string, string>;
+
+export function toKataFiles(exercise: Exercise): KataFiles {
+  const names = chooseNames(exercise);
+  const notes: Finding[] = [];
+  const read = (path: string): string => withNewImports(path, exercise, names);
+  const convert = (file: string, text: string): string => {
+    const converted = convertSuite(text, readTestSettings(file).isJest);
+    notes.push(...converted.notes.map((message) => ({ file, message })));
+    return withHeader(file, converted.text);
+  };
+  const { ownTests, ...workspaces } = toWorkspaces(exercise, names, notes);
+  const support: Record<string, string> = {};
+  for (const path of exercise.support)
+    support[names.get(path) ?? ''] = isJson(path) ? read(path) : convert(path, read(path));
+  const suites = exercise.suites.map((source) => {
+    const { path, tasks } = source;
+    const name = names.get(source) ?? '';
+    const original = ownTests.get(path) ?? read(path);
+    const snapshots = snapshotFileOf(path);
+    if (snapshots) support[`__snapshots__/${name}.snap`] = withoutBasicPrototypes(readSource(snapshots).text);
+    const text = convert(path, prelude(source, names) + original);
+    return {
+      source,
+      name,
+      text,
+      sites: findTestSites(parse(original)),
+      entry: names.get(tasks[0] ?? '') ?? '',
+    };
+  });
+  return { suites, support, ...workspaces, notes };
+}
+
+export const snapshotFileOf = (suite: string): string | undefined =>
+  [join(dirname(suite), '__snapshots__', `${basename(suite)}.snap`)].find(isFile);
+
+/** `ownTests` has the tests that were taken out of the code, by the path of each version of their file. */
+function toWorkspaces(
+  exercise: Exercise,
+  names: Names,
+  notes: Finding[],
+): Pick<KataFiles, 'starter' | 'solution' | 'empty'> & { ownTests: Map<string, string> } {
+  const starter: Record<string, string> = {};
+  const solution: Record<string, string> = {};
+  const empty: Record<string, string> = {};
+  const ownTests = new Map<string, string>();
+  for (const file of exercise.code) {
+    const name = names.get(file) ?? '';
+    let solved = withNewImports(file.solution, exercise, names);
+    let given = file.starter && withNewImports(file.starter, exercise, names);
+    if (file.all.some((path) => readSource(path).hasTests)) {
+      const split = splitTests(solved, given, specifierOf(name));
+      ({ solution: solved, starter: given } = split);
+      for (const path of file.all) ownTests.set(path, split.suite);
+      notes.push({
+        file: file.solution,
+        message: 'Its tests were taken out of the code, which now exports what they use.',
+      });
+    }
+    if (stemOf(name) !== stemOf(file.starter ?? file.path))
+      notes.push({ file: file.starter ?? file.path, message: `Renamed to \`${name}\`.` });
+    solution[name] = withHeader(file.solution, solved);
+    if (file.role === 'private') continue;
+    const isTask = file.role === 'task';
+    const start = given ?? (isTask ? stubOutFunctions(solved) : solved);
+    starter[name] = withHeader(file.starter ?? file.solution, start);
+    // A starter may be blank, and then only the solution shows which functions there are.
+    const outline =
+      !hasFunctions(parse(start)) && isPair(file) && hasFunctions(parse(solved)) ? solved : start;
+    empty[name] = isTask ? emptyFunctions(outline) : start;
+  }
+  return { starter, solution, empty: { ...solution, ...empty }, ownTests };
+}
+
+/** A kata's files are TypeScript, which runs JavaScript but would report its missing types. */
+const withHeader = (path: string, text: string): string =>
+  isJavaScript(path) ? `// @ts-nocheck\n${text.replace(/^\/\/ *@ts-check\b.*\n/m, '')}` : text;
+
+const specifierOf = (name: string): string => `./${name.replace(/\.ts$/, '')}`;
+
+/** Does in the suite what the project's configuration did for it. */
+function prelude({ path, setupFiles }: Suite, names: Names): string {
+  const imports = setupFiles.map((file) => `import '${specifierOf(names.get(file) ?? '')}';\n`);
+  const usesMocks = /\b(?:vi|jest)\./.test(readSource(path).text);
+  const resets = usesMocks ? readTestSettings(path).resets : [];
+  return [...imports, ...resets.map((method) => `beforeEach(() => { vi.${method}(); });\n`)].join('');
+}
+
+function withNewImports(path: string, exercise: Exercise, names: Names): string {
+  const { text } = readSource(path);
+  if (isJson(path)) return text;
+  return rewriteImports(text, (specifier) => {
+    const target = exercise.links.get(path)?.get(specifier) ?? '';
+    const name = names.get(target) ?? names.get(codeFileAt(exercise, target) ?? '');
+    return name && specifierOf(name);
+  });
+}
+
+/** Files keep their names where they can. Of two namesakes, the later one also gets the name of its folder. */
+function chooseNames({ code, support, suites }: Exercise): Names {
+  const names: Names = new Map();
+  const taken = new Set<string>();
+  const claim = (path: string, stem: string, extension = isJson(path) ? '.json' : '.ts'): string => {
+    const toName = (text: string): string =>
+      (text.replace(/[^\w-]+/g, '-').replace(/^-+|-+$/g, '') || 'file') + extension;
+    const isFree = (name: string): boolean => !taken.has(name.toLowerCase()) && !isSettingsFile(name);
+    let name = toName(stem);
+    if (!isFree(name)) name = toName(`${basename(dirname(path))}-${stem}`);
+    for (let number = 2; !isFree(name); number++) name = toName(`${String(number)}-${stem}`);
+    taken.add(name.toLowerCase());
+    return name;
+  };
+  const tasksFirst = code.toSorted(
+    (one, other) => Number(other.role === 'task') - Number(one.role === 'task'),
+  );
+  for (const file of tasksFirst) {
+    const path = file.starter ?? file.path;
+    names.set(file, claim(path, readSource(path).hasTests ? plainStem(path) : stemOf(path)));
+  }
+  for (const path of support) names.set(path, claim(path, stemOf(path)));
+  for (const suite of suites) {
+    const stem = plainStem(suite.path);
+    const isNameless = isTestName(stem) && topicOf(stem) === '';
+    names.set(
+      suite,
+      claim(suite.path, isNameless ? stemOf(names.get(suite.tasks[0] ?? '') ?? stem) : stem, '.test.ts'),
+    );
+  }
+  return names;
+}

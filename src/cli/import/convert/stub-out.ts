@@ -1,0 +1,32 @@
+import ts from 'typescript';
+import { applyEdits, isFunctionBody, outermost, parse, replace } from '../syntax.ts';
+
+/** Makes a starter from a solution: each function throws. Constructors stay, because they declare the fields. */
+export const stubOutFunctions = (text: string): string =>
+  replaceBodies(text, "{\n  throw new Error('Write this.');\n}");
+
+/** Makes the cheapest submission that loads: each function does nothing. */
+export const emptyFunctions = (text: string): string => replaceBodies(text, '{}');
+
+function replaceBodies(text: string, replacement: string): string {
+  const bodies = outermost(
+    parse(text),
+    (node) =>
+      isFunctionBody(node) && !ts.isConstructorDeclaration(node.parent) && !isCalledAtOnce(node.parent),
+  );
+  return applyEdits(
+    text,
+    bodies.map((body) => replace(body, replacement)),
+  );
+}
+
+/** Whether a function runs where it is written, so that the file would not load without its body. */
+function isCalledAtOnce(node: ts.Node): boolean {
+  const { parent } = node;
+  if (ts.isParenthesizedExpression(parent)) return isCalledAtOnce(parent);
+  if (!ts.isCallExpression(parent)) return false;
+  return (
+    parent.expression === node ||
+    /\.(?:map|flatMap|filter|reduce|forEach|sort|from)$/.test(parent.expression.getText())
+  );
+}

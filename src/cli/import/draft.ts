@@ -1,0 +1,102 @@
+/** Assembles the folder of a draft kata. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import type { Files } from '../../domain/files.ts';
+import type { Limits, Stage } from '../../domain/kata/kata.ts';
+import { shorten, titleOf } from '../scaffold.ts';
+import type { ConvertedSuite, KataFiles } from './convert/kata-files.ts';
+import { commentOutTests, type TestSite } from './convert/test-sites.ts';
+import { plainStem, slugOf } from './layout/names.ts';
+
+export interface Draft extends KataFiles {
+  slug: string;
+  /** Where the kata will be. */
+  destination: string;
+  brief: string;
+  blurb: string | undefined;
+  packages: string[];
+  limits: Pick<Limits, 'testMs' | 'suiteMs'>;
+  /** The tests that are commented out. */
+  leftOut: Set<TestSite>;
+  samples: Files;
+}
+
+/** Writes a draft to `dir`, in the style that Prettier has at its destination. */
+export async function writeDraft(draft: Draft, dir: string): Promise<void> {
+  for (const [path, text] of Object.entries(filesOf(draft))) {
+    const file = join(dir, path);
+    await mkdir(dirname(file), { recursive: true });
+    const style = {
+      ...(await resolveConfig(join(draft.destination, path))),
+      filepath: file,
+      embeddedLanguageFormatting: 'off',
+    } as const;
+    // Prettier would undo the escapes in MDX. A file that it cannot parse is reported when the draft is loaded.
+    const formatted = /\.(?:ts|json)$/.test(path) ? await format(text, style).catch(() => text) : text;
+    await writeFile(file, formatted);
+  }
+}
+
+function filesOf(draft: Draft): Files {
+  const { slug, suites, packages, leftOut } = draft;
+  const title = titleOf(slug);
+  const entry = suites[0]?.entry ?? '';
+  const stages = stagesOf(suites, title);
+  const kata = {
+    $schema: '../kata.schema.json',
+    slug,
+    title,
+    summary: summaryOf(title, draft.blurb),
+    difficulty: 'easy',
+    concepts: [title.toLowerCase()],
+    lessons: [],
+    entry,
+    ...(packages.length > 0 && { packages }),
+    stages,
+    limits: draft.limits,
+    version: 1,
+    draft: true,
+  };
+  const stageTexts = stages.map(
+    ({ id, file = entry }) => `<Stage id="${id}">\n\nComplete \`${file}\`.\n\n</Stage>\n`,
+  );
+  const hidden = suites.map(
+    ({ name, text, sites }) =>
+      [name, commentOutTests(text, (index) => leftOut.has(sites[index] as TestSite))] as const,
+  );
+  return {
+    'kata.json': JSON.stringify(kata),
+    'tsconfig.json': '{ "extends": "../tsconfig.base.json" }',
+    'brief.mdx': [draft.brief || 'Read the starter, and make the tests pass.', ...stageTexts].join('\n\n'),
+    ...inFolder('starter', draft.starter),
+    ...inFolder('solution', draft.solution),
+    ...inFolder('hidden', { ...draft.support, ...Object.fromEntries(hidden) }),
+    ...inFolder('samples', draft.samples),
+  };
+}
+
+function stagesOf(suites: readonly ConvertedSuite[], title: string): Stage[] {
+  const ids = new Set<string>();
+  return suites.map(({ name, entry }) => {
+    const plain = slugOf(plainStem(name));
+    let id = plain;
+    for (let number = 2; ids.has(id); number++) id = `${plain}-${String(number)}`;
+    ids.add(id);
+    return {
+      id,
+      title: suites.length === 1 ? title : titleOf(id),
+      suite: name,
+      ...(entry !== suites[0]?.entry && { file: entry }),
+    };
+  });
+}
+
+const inFolder = (part: string, files: Files): Files =>
+  Object.fromEntries(Object.entries(files).map(([path, text]) => [`${part}/${path}`, text]));
+
+/** `kata.json` needs 20 to 240 characters. */
+const summaryOf = (title: string, blurb = ''): string =>
+  blurb.length >= 20
+    ? shorten(blurb, 240)
+    : `${blurb || `${title}.`} Complete the code so that it passes the tests.`;

@@ -1,0 +1,26 @@
+import { relative } from 'node:path';
+import { toPosixPath } from '../../domain/text.ts';
+
+/** An obstacle to an import, with its remedy, or a note on what the import changed or left out. */
+export interface Finding {
+  /** The absolute path of the exercise's file, unless the finding is about the whole exercise. */
+  file?: string | undefined;
+  line?: number | undefined;
+  message: string;
+}
+
+/** The path of `file` as seen from the exercise's folder. */
+export const pathIn = (dir: string, file: string): string => toPosixPath(relative(dir, file)) || '.';
+
+/** One list item for each distinct finding. */
+export function formatFindings(dir: string, findings: readonly Finding[]): string[] {
+  const items = findings.map(({ file, line, message }) => {
+    const suffix = line === undefined ? '' : `:${String(line)}`;
+    const place = file === undefined ? '' : `\`${pathIn(dir, file)}${suffix}\`: `;
+    return `  - ${place}${message.replaceAll('\n', '\n    ')}`;
+  });
+  return [...new Set(items)];
+}
+
+export const quoteAll = (names: Iterable<string>): string =>
+  [...names].map((name) => `\`${name}\``).join(', ');

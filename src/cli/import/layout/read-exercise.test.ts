@@ -1,0 +1,124 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { Files } from '../../../domain/files.ts';
+import { tempFolderForFile } from '../../../testing/temp-folder.ts';
+import { pathIn } from '../finding.ts';
+import { addTest, solved, stub, suiteFor, writeRepository } from '../import-fixture.ts';
+import { findExercises, findSuites } from './find-tests.ts';
+import { readExercise } from './read-exercise.ts';
+
+const temp = tempFolderForFile();
+
+/** One line for each file of the exercise in the folder `target`. */
+async function rolesIn(files: Files, target = '.'): Promise<string[]> {
+  const root = await writeRepository(temp, files);
+  const dir = join(root, target);
+  const known = {
+    dir,
+    starter: [],
+    solution: [],
+    helpers: [],
+    listedSolutions: new Map(),
+    setupFilesOf: () => [],
+  };
+  const { suites, code, support } = readExercise(findSuites(dir).suites, known);
+  const show = (path?: string): string => (path ? pathIn(root, path) : '-');
+  return [
+    ...suites.map(({ path }) => `suite ${show(path)}`),
+    ...code.map(({ role, starter, solution }) => `${role} ${show(starter)} ${show(solution)}`),
+    ...support.map((path) => `support ${show(path)}`),
+  ];
+}
+
+test.each([
+  ['add.js', 'solution/add.js', 'add.test.js', './add', '.'],
+  ['add.js', 'add-solution.js', 'add-test.js', './add', '.'],
+  ['add.ts', 'add.solution.ts', 'add.spec.ts', './add.js', '.'],
+  ['add.ts', 'solution.ts', 'test.ts', './add', '.'],
+  ['index.js', 'solution.js', 'test/index.js', '..', '.'],
+  ['src/add.js', 'answers/add.js', '__tests__/add.js', '../src/add', '.'],
+  ['start/add.js', 'final/add.js', 'test.js', './final/add', '.'],
+  [
+    'exercises/add/index.js',
+    'completed_exercises/add/index.js',
+    'exercises/add/test.js',
+    './index',
+    'exercises/add',
+  ],
+  [
+    '01.problem.add/add.ts',
+    '01.solution.add/add.ts',
+    '01.solution.add/add.test.ts',
+    './add',
+    '01.problem.add',
+  ],
+  ['easy/add.js', 'solutions/add.js', 'tests/add.test.js', '../easy/add', 'easy'],
+])('pairs %s with %s', async (starter, solution, suite, specifier, target) => {
+  const roles = await rolesIn({ [starter]: stub, [solution]: solved, [suite]: suiteFor(specifier) }, target);
+  expect(roles).toEqual([`suite ${suite}`, `task ${starter} ${solution}`]);
+});
+
+test('does not take an example, or a file with a similar name, for a solution', async () => {
+  const roles = await rolesIn({
+    'add.js': solved,
+    'example.js': "const { add } = require('./add');\nadd(1, 2);",
+    'final-add.js': 'export const finalAdd = () => 0;',
+    'test.js': suiteFor('./add'),
+  });
+  expect(roles).toEqual(['suite test.js', 'task - add.js']);
+});
+
+test('tells helpers, the solution’s own files, test support and copies of the suite apart', async () => {
+  const roles = await rolesIn({
+    'add.js': `import './log';\n${stub}`,
+    'log.js': 'export function log() {}',
+    'solution/add.js': `import './log';\nimport './carry';\n${solved}`,
+    'solution/carry.js': 'export function carry() {}',
+    'solution/add-solution.test.js': suiteFor('./add'),
+    'test/add.test.js': `import './make';\n${suiteFor('../add')}`,
+    'test/make.js': "require('./cases.json');",
+    'test/cases.json': '[]',
+  });
+  expect(roles).toEqual([
+    'suite test/add.test.js',
+    'task add.js solution/add.js',
+    'helper - log.js',
+    'private - solution/carry.js',
+    'support test/make.js',
+    'support test/cases.json',
+  ]);
+});
+
+test('follows an alias and an index file to the function under test', async () => {
+  const roles = await rolesIn({
+    'tsconfig.json': '{ "compilerOptions": { "paths": { "#maths": ["./src/index.ts"] } } }',
+    'src/index.ts': "export * from './plus';\nexport * from './minus';",
+    'src/plus.ts': solved,
+    'src/minus.ts': 'export const subtract = (a, b) => a - b;',
+    'test.ts': suiteFor('#maths'),
+  });
+  expect(roles).toEqual([
+    'suite test.ts',
+    'helper - src/index.ts',
+    'task - src/plus.ts',
+    'helper - src/minus.ts',
+  ]);
+});
+
+test('finds each exercise of a repository once', async () => {
+  const root = await writeRepository(temp, {
+    'one/starter/add.js': stub,
+    'one/starter/test.js': suiteFor('./add'),
+    'one/solution/add.js': solved,
+    'one/solution/test.js': suiteFor('./add'),
+    'src/1-add.problem.ts': stub + addTest,
+    'src/1-add.solution.ts': solved + addTest,
+    'src/2-sum.problem.ts': stub + addTest,
+    'src/2-sum.solution.1.ts': solved + addTest,
+  });
+  expect(findExercises(root).map((path) => pathIn(root, path))).toEqual([
+    'one',
+    'src/1-add.problem.ts',
+    'src/2-sum.problem.ts',
+  ]);
+});

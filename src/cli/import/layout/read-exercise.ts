@@ -1,0 +1,230 @@
+/** Follows the imports of an exercise's suites, and gives each file that they reach its role. */
+import { dirname, relative, resolve } from 'node:path';
+import ts from 'typescript';
+import { isTestFramework } from '../convert/imports.ts';
+import { descendants, hasFunctions } from '../syntax.ts';
+import { hasOwnCode } from './find-tests.ts';
+import { hasClearRole, isJson, isSameTopic, isSourceName, isTestSupportName, rankOf } from './names.ts';
+import { importedFiles, reachable, resolveImport } from './project.ts';
+import { isFile, isInside, readSource } from './sources.ts';
+import { findVersions, isSameCode, matchVersions, namesIn, type Versions } from './versions.ts';
+
+/** A file of the learner's workspace. */
+export interface CodeFile extends Versions {
+  /** The path under which the exercise imports it. */
+  path: string;
+  /** Learners write a `task` and are given a `helper`. A `private` file is used only by the solution. */
+  role: 'task' | 'helper' | 'private';
+}
+
+export interface Suite {
+  path: string;
+  /** Whether the file also holds the code under test. */
+  hasOwnCode: boolean;
+  setupFiles: string[];
+  /** The files that it is about. */
+  tasks: CodeFile[];
+  /** Every file that it needs, in both versions, and itself. */
+  files: string[];
+}
+
+export interface Exercise {
+  suites: Suite[];
+  code: CodeFile[];
+  /** The helpers and data that only the suites use. */
+  support: string[];
+  /** For each file, the files that its specifiers lead to. */
+  links: Map<string, Map<string, string>>;
+}
+
+/** What is known before the imports are followed. */
+export interface KnownFiles {
+  /** The exercise's folder. */
+  dir: string;
+  starter: readonly string[];
+  solution: readonly string[];
+  helpers: readonly string[];
+  /** The solved version of a file, if the exercise's metadata names it. */
+  listedSolutions: ReadonlyMap<string, string>;
+  setupFilesOf: (suite: string) => string[];
+}
+
+export const chosenVersions = ({ starter, solution }: Versions): string[] =>
+  starter ? [starter, solution] : [solution];
+
+export const codeFileAt = ({ code }: Exercise, path: string): CodeFile | undefined =>
+  code.find(({ all }) => all.includes(path));
+
+/** Whether the exercise has both a starter and a different solution of the file. */
+export const isPair = ({ starter, solution }: Versions): boolean =>
+  starter !== undefined && !isSameCode(readSource(starter).text, readSource(solution).text);
+
+export function readExercise(paths: readonly string[], known: KnownFiles): Exercise {
+  const exercise: Exercise = { suites: [], code: [], support: [], links: new Map() };
+  const roots = paths.map((path) => {
+    const setupFiles = known.setupFilesOf(path);
+    const ownCode = hasOwnCode(path);
+    const supportOf = (file: string): string[] =>
+      [...linksOf(file).values()].filter((each) => isSupport(each, path, known));
+    const testSide = reachable(ownCode ? setupFiles : [path, ...setupFiles], supportOf);
+    for (const file of testSide) exercise.links.set(file, linksOf(file));
+    const imported = testSide
+      .flatMap((file) => [...linksOf(file).values()])
+      .filter((file) => !testSide.includes(file));
+    return {
+      path,
+      setupFiles,
+      hasOwnCode: ownCode,
+      testSide,
+      imported: ownCode ? [path, ...imported] : imported,
+    };
+  });
+  addCode(
+    exercise,
+    roots.flatMap(({ imported }) => imported),
+    known,
+  );
+  const isSupportOnly = (file: string): boolean =>
+    !paths.includes(file) && !exercise.code.some(({ path }) => path === file);
+  exercise.support = [...new Set(roots.flatMap(({ testSide }) => testSide))].filter(isSupportOnly);
+  exercise.suites = roots.map(({ testSide, imported, ...suite }) => {
+    const direct = [...new Set(imported.flatMap((path) => codeFileAt(exercise, path) ?? []))];
+    const reached = reachable(direct, (file) => importsOf(exercise, chosenVersions(file)));
+    const tasks = chooseTasks(suite.path, direct, reached, known, exercise);
+    return { ...suite, tasks, files: [suite.path, ...testSide, ...reached.flatMap(chosenVersions)] };
+  });
+  for (const file of exercise.suites.flatMap(({ tasks }) => tasks)) file.role = 'task';
+  const entries = roots
+    .flatMap(({ imported }) => imported)
+    .flatMap((path) => codeFileAt(exercise, path) ?? []);
+  const inStarter = reachable(entries, ({ starter, solution }) => importsOf(exercise, [starter ?? solution]));
+  for (const file of exercise.code) {
+    const isSecret = !file.starter && !inStarter.includes(file) && liesInSolution(file.path, known);
+    if (isSecret && !known.helpers.some((helper) => isInside(helper, file.path))) file.role = 'private';
+  }
+  return exercise;
+}
+
+/**
+ * A solution may be written to be copied to `place`, and import from there. A missing file gets the path that it would
+ * have, because learners may be meant to create it.
+ */
+function linksOf(file: string, place = file): Map<string, string> {
+  const links = new Map<string, string>();
+  for (const { specifier = '', isErased } of readSource(file).imports) {
+    const found = specifier && (resolveImport(file, specifier) ?? resolveImport(place, specifier));
+    if (found) links.set(specifier, found);
+    else if (specifier.startsWith('.') && !isErased) {
+      const path = resolve(dirname(file), specifier);
+      links.set(specifier, isSourceName(path) || isJson(path) ? path : `${path}.js`);
+    }
+  }
+  return links;
+}
+
+const importsOf = (exercise: Exercise, paths: readonly string[]): CodeFile[] =>
+  paths
+    .flatMap((path) => [...(exercise.links.get(path)?.values() ?? [])])
+    .flatMap((path) => codeFileAt(exercise, path) ?? []);
+
+const segments = (dir: string, path: string): string[] => relative(dir, path).split(/[/\\]/);
+
+const liesInSolution = (path: string, { dir, solution }: KnownFiles): boolean =>
+  solution.some((named) => isInside(named, path)) ||
+  segments(dir, path).some((name) => rankOf(name) > 0 && (hasClearRole(name) || !isSourceName(name)));
+
+/** Whether a file that `suite` imports belongs to the tests. */
+function isSupport(file: string, suite: string, known: KnownFiles): boolean {
+  const { text, imports } = readSource(file);
+  if (
+    !isFile(file) ||
+    text.includes('import.meta.vitest') ||
+    known.helpers.some((helper) => isInside(helper, file))
+  )
+    return false;
+  const usesFramework =
+    imports.some(({ specifier }) => isTestFramework(specifier)) ||
+    /^\s*expect[.(].*\)\.|\bjest\.fn\(/m.test(text);
+  if (isJson(file) || usesFramework) return true;
+  const { starter = '', solution } = findVersions(file);
+  // A suite that imports both versions, and does not choose between them, compares their results.
+  if (file === solution && importedFiles(suite).includes(starter))
+    return !readSource(suite).text.includes('process.env');
+  const isOnlyImport = importedFiles(suite).every((each) => each === file);
+  const names = [dirname(file), ...segments(known.dir, file)].slice(
+    dirname(file) === known.dir && !/(?:tests?|specs?)_*$/.test(known.dir) ? 1 : 0,
+  );
+  return (
+    !isOnlyImport && !(isSameTopic(file, suite) && !isTestSupportName(file)) && names.some(isTestSupportName)
+  );
+}
+
+/** Adds the files in `roots` and all that their versions import. */
+function addCode(exercise: Exercise, roots: readonly string[], known: KnownFiles): void {
+  const inPlace = reachable(roots, importedFiles);
+  const namedStarters = matchVersions(inPlace, known.starter);
+  const namedSolutions = matchVersions(inPlace, known.solution);
+  const versionsOf = (path: string): Versions => {
+    const found = findVersions(path);
+    const all = [...found.all];
+    const namedAmong = (named: ReadonlyMap<string, string>): string | undefined =>
+      all.map((each) => named.get(each)).find(Boolean);
+    const solution = namedAmong(namedSolutions) ?? known.listedSolutions.get(path) ?? found.solution;
+    const starter = namedAmong(namedStarters) ?? found.starter ?? path;
+    return {
+      solution,
+      starter: starter !== solution && isFile(starter) ? starter : undefined,
+      all: [...new Set([...all, starter, solution])],
+    };
+  };
+  const pending = new Set(roots);
+  for (const path of pending) {
+    if (codeFileAt(exercise, path)) continue;
+    const versions = versionsOf(path);
+    if (!isFile(versions.solution)) continue;
+    exercise.code.push({ ...versions, path, role: 'helper' });
+    for (const version of chosenVersions(versions)) {
+      const links = linksOf(version, path);
+      exercise.links.set(version, links);
+      for (const next of links.values()) pending.add(next);
+    }
+  }
+}
+
+/** The files that learners write for a suite, among those that it imports `direct`ly or has `reached`. */
+function chooseTasks(
+  suite: string,
+  direct: CodeFile[],
+  reached: CodeFile[],
+  known: KnownFiles,
+  exercise: Exercise,
+): CodeFile[] {
+  const mayBeTask = ({ path, all }: CodeFile): boolean =>
+    isSourceName(path) && !known.helpers.some((helper) => all.some((version) => isInside(helper, version)));
+  const isCertain = (file: CodeFile): boolean =>
+    isPair(file) || !isFile(file.path) || known.solution.includes(file.solution);
+  if (exercise.code.filter(mayBeTask).some(isCertain)) return reached.filter(mayBeTask).filter(isCertain);
+  const hasCode = ({ solution }: CodeFile): boolean => hasFunctions(readSource(solution).tree);
+  // A file without functions, such as an `index.js`, only passes on those of others.
+  const exposed = reachable(direct, (file) => (hasCode(file) ? [] : importsOf(exercise, [file.solution])));
+  const candidates = exposed.filter(mayBeTask).filter(hasCode);
+  const mentioned = new Set(
+    descendants(readSource(suite).tree)
+      .filter(ts.isIdentifier)
+      .map(({ text }) => text),
+  );
+  const choices = [
+    candidates.filter(({ path }) => isSameTopic(path, suite)),
+    candidates.filter(
+      (file) =>
+        direct.includes(file) &&
+        isInside(known.dir, file.path) &&
+        !/(?:util|helper)s?\b/i.test(relative(known.dir, file.path)),
+    ),
+    candidates.filter(
+      (file) => direct.includes(file) || namesIn(file.solution).some((name) => mentioned.has(name)),
+    ),
+    candidates,
+  ];
+  return choices.find(({ length }) => length > 0) ?? direct.filter(mayBeTask);
+}

@@ -1,0 +1,202 @@
+/** Finds what the engine cannot run by reading an exercise's files, so that all of it can be reported at once. */
+import { isBuiltin } from 'node:module';
+import ts from 'typescript';
+import { packageNameOf } from '../../domain/kata/packages.ts';
+import { compileFiles } from '../../grading/compile/compile.ts';
+import { findUnsupportedSyntax } from '../../grading/compile/unsupported-syntax.ts';
+import { builtIns } from '../../grading/engine/harden.ts';
+import { alternativeToNodeModule, nodeModuleOf } from '../../grading/node-modules/names.ts';
+import { packageProblem } from '../../loaders/packages/package-problems.ts';
+import { courseRoot, findPackage } from '../../loaders/root.ts';
+import { isTestFramework, isTypeTester, type ImportSite } from './convert/imports.ts';
+import type { Finding } from './finding.ts';
+import { isJavaScript, isJson } from './layout/names.ts';
+import { wantedVersion } from './layout/project.ts';
+import { codeFileAt, type Exercise } from './layout/read-exercise.ts';
+import { isFile, readSource } from './layout/sources.ts';
+import { chainOf, descendants, isAssignment, lineOf, parse } from './syntax.ts';
+
+/** Returns the obstacles in an exercise's files, and the packages that its draft must declare. */
+export async function inspectFiles(
+  exercise: Exercise,
+): Promise<{ obstacles: Finding[]; packages: string[] }> {
+  const obstacles: Finding[] = [];
+  const packages = new Set<string>();
+  const packageProblems = new Map<string, string | undefined>();
+  for (const file of new Set(exercise.suites.flatMap(({ files }) => files))) {
+    const found = codeObstacles(file);
+    for (const site of readSource(file).imports) {
+      const { specifier = '' } = site;
+      let message = importProblem(site, file, exercise);
+      if (isPackage(specifier) && !exercise.links.get(file)?.has(specifier)) {
+        if (!packageProblems.has(specifier))
+          packageProblems.set(specifier, await explainPackage(specifier, file));
+        message = packageProblems.get(specifier);
+        if (message === undefined) packages.add(specifier);
+      }
+      if (message !== undefined && !site.isErased) found.push({ line: lineOf(site.node), message });
+    }
+    const firstOfEach = found.filter(
+      (each, index) => found.findIndex(({ message }) => message === each.message) === index,
+    );
+    obstacles.push(
+      ...firstOfEach
+        .sort((one, other) => (one.line ?? 0) - (other.line ?? 0))
+        .map((each) => ({ ...each, file })),
+    );
+  }
+  return { obstacles, packages: [...packages].sort() };
+}
+
+const isPackage = (specifier: string): boolean =>
+  /^@?\w/.test(specifier) &&
+  !isBuiltin(specifier) &&
+  !isTestFramework(specifier) &&
+  !isTypeTester(specifier) &&
+  specifier !== 'lockstep/kit';
+
+/** Common packages that cannot work, so that nobody installs one only to find that out. */
+const unusablePackages: [RegExp, string][] = [
+  [
+    /^(?:supertest|express|axios|node-fetch|nock|msw)$/,
+    'needs a network, which a kata does not have. Pass a `fetch` function to the code, or test a function from a `Request` to a `Response`.',
+  ],
+  [
+    /^(?:@testing-library\/|jsdom$|happy-dom$)/,
+    'needs a DOM, which a kata does not have. Test the logic without the page.',
+  ],
+  [
+    /^(?:ava|tape|tap|uvu|mocha|bun:test)$/,
+    'is another test framework. Write the tests with `test` and `expect` from `vitest`.',
+  ],
+];
+
+async function explainPackage(specifier: string, file: string): Promise<string | undefined> {
+  const name = packageNameOf(specifier);
+  const reason = unusablePackages.find(([pattern]) => pattern.test(name))?.[1];
+  if (reason) return `\`${name}\` ${reason}`;
+  const range = wantedVersion(file, name) ?? '';
+  if (findPackage(name, courseRoot) || !/^[~^]?[\d.x]+$/.test(range)) return packageProblem(specifier);
+  return `\`${name}\` is not installed: run \`npm install --save-exact "${name}@${range}"\` in the course’s folder.`;
+}
+
+function importProblem({ specifier }: ImportSite, file: string, exercise: Exercise): string | undefined {
+  if (specifier === undefined) return 'The path of this import is computed. Write it as a string.';
+  const target = exercise.links.get(file)?.get(specifier);
+  if (target !== undefined && (isFile(target) || codeFileAt(exercise, target))) return undefined;
+  if (isBuiltin(specifier)) {
+    const alternative = alternativeToNodeModule(`node:${specifier.replace(/^node:/, '')}`) ?? '';
+    return nodeModuleOf(specifier) ? undefined : `A kata cannot import \`${specifier}\`: ${alternative}.`;
+  }
+  return /^@?\w/.test(specifier)
+    ? undefined
+    : `There is no file for \`${specifier}\`. Correct the path or, if learners create that file, name its solved version with \`--solution\`.`;
+}
+
+function codeObstacles(file: string): Finding[] {
+  const { text, tree, problem } = readSource(file);
+  if (problem !== undefined) return [{ message: problem }];
+  if (isJson(file)) return jsonObstacles(text);
+  if (!/\.[cm]?[jt]sx?$/.test(file))
+    return [{ message: 'A kata can import only code and JSON. Move its contents into such a file.' }];
+  const calls = descendants(tree).flatMap((node) => {
+    const message = mockProblem(node) ?? builtInProblem(node);
+    return message === undefined ? [] : [{ line: lineOf(node), message }];
+  });
+  return [...syntaxObstacles(file, text), ...calls];
+}
+
+function jsonObstacles(text: string): Finding[] {
+  try {
+    JSON.parse(text);
+    return [];
+  } catch (error) {
+    return [{ message: `Correct this JSON: ${(error as Error).message}` }];
+  }
+}
+
+function syntaxObstacles(file: string, original: string): Finding[] {
+  // The conversion removes these.
+  const text = original.replace(/import\.meta\.vitest|await import\(.vitest.\)/g, 'vitest');
+  const compiled = compileFiles({ 'source.ts': text });
+  if (!('failure' in compiled)) return [];
+  if (isJavaScript(file) && /@flow\b/.test(text))
+    return [
+      {
+        message:
+          'Flow’s types are not supported. Remove them with `flow-remove-types`, or convert the file to TypeScript.',
+      },
+    ];
+  const unsupported = findUnsupportedSyntax(text);
+  const forTests = (message: string): string =>
+    message.startsWith('Top-level') && readSource(file).hasTests
+      ? 'Top-level `await` is not supported: use a plain `import`, or await in a test or in `beforeAll`.'
+      : message;
+  if (unsupported.length > 0)
+    return unsupported.map(({ line, message }) => ({ line, message: forTests(message) }));
+  const element = descendants(parse(text, file)).find((node) => ts.isJsxOpeningLikeElement(node));
+  if (element)
+    return [
+      {
+        line: lineOf(element),
+        message: 'JSX is not supported, and a kata has no DOM. Test the logic without the component.',
+      },
+    ];
+  const { message, location } = compiled.failure;
+  return [
+    {
+      line: location?.line,
+      message: `${message.replace('`source.ts`', 'This').replace(/\.?$/, '.')} Correct the syntax.`,
+    },
+  ];
+}
+
+function mockProblem(node: ts.Node): string | undefined {
+  const callee = ts.isCallExpression(node) ? chainOf(node).join('.') : '';
+  if (
+    !/^(?:vi|vitest|jest)\.(?:mock|doMock|unstable_mockModule|importMock|requireMock|createMockFromModule)$/.test(
+      callee,
+    )
+  )
+    return undefined;
+  return `\`${callee}\` is not supported. Pass the dependency to the code as an argument, or import its file with \`import * as module\` and call \`vi.spyOn(module, 'name')\`.`;
+}
+
+const frozenNames = new Set([...builtIns(false).lockedNames, 'Date']);
+
+function builtInProblem(node: ts.Node): string | undefined {
+  const [name = '', ...members] = changedMember(node).filter(
+    (part) => !/^(?:global|globalThis|window)$/.test(part),
+  );
+  const { text } = node.getSourceFile();
+  if (!frozenNames.has(name) || members.length === 0 || members[0] === 'stackTraceLimit') return undefined;
+  // An exercise may define its own `Set` or `Promise`, and fake timers have their own `Date`.
+  const isOwn = new RegExp(
+    String.raw`\b(?:class|function|const|let|var|import)\s+(?:\{[^}]*)?\b${name}\b`,
+  ).test(text);
+  if (isOwn || (name === 'Date' && text.includes('useFakeTimers'))) return undefined;
+  const remedies: Record<string, string> = {
+    Date: 'Use `vi.useFakeTimers()` and `vi.setSystemTime()`.',
+    Math: 'Pass the function to the code as an argument.',
+  };
+  const remedy = remedies[name] ?? 'Use a function of your own, and test its results.';
+  return `\`${[name, ...members].join('.')}\` cannot be spied on or assigned, because the built-ins are frozen. ${remedy}`;
+}
+
+/** The path of the member that a node spies on or assigns. A conditional assignment is a polyfill, which need not run. */
+function changedMember(node: ts.Node): string[] {
+  if (isAssignment(node))
+    return ts.findAncestor(node, ts.isIfStatement) || node.left.getText().includes('(')
+      ? []
+      : chainOf(node.left);
+  if (!ts.isCallExpression(node) || chainOf(node).at(-1) !== 'spyOn') return [];
+  const [object, member] = node.arguments;
+  return object && member && ts.isStringLiteralLike(member) ? [...chainOf(object), member.text] : [];
+}
+
+/** Whether a text has assertions that only a compiler can check. */
+export const hasTypeAssertions = (text: string): boolean =>
+  /\b(?:expectType(?:Of)?|assertType|expectAssignable)[<(]|\bExpect<|@ts-expect-error/.test(text);
+
+export const typesRemedy =
+  'Types are not graded, because they are erased before the tests run. Add tests of what the code does.';

@@ -1,0 +1,203 @@
+/** Grades a draft with the real engine: its solution must pass every test, and no stage may pass without work. */
+import { firstLine, testsIn, titleOf } from '../../checks/kata/rules/check-reports.ts';
+import { checkTexts } from '../../checks/kata/rules/check-texts.ts';
+import { toWorkspace } from '../../classroom/graders/grade-workspace.ts';
+import { CourseError } from '../../domain/course-error.ts';
+import type { Files } from '../../domain/files.ts';
+import type { Report, TestReport } from '../../domain/report.ts';
+import { plural } from '../../domain/text.ts';
+import { compileModule } from '../../grading/compile/compile.ts';
+import type { RunEvent } from '../../grading/core/events.ts';
+import { grade } from '../../grading/core/grade.ts';
+import type { StageSuite } from '../../grading/core/runtime.ts';
+import { createNodeRuntime } from '../../grading/runtimes/node/runtime.ts';
+import { writeNodeEngine } from '../../loaders/bundles/engine-bundle.ts';
+import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
+import { loadKata, type LoadedKata } from '../../loaders/katas/katas.ts';
+import { packageScript } from '../../loaders/packages/package-bundle.ts';
+import { displayPath } from '../../loaders/problems.ts';
+import type { ConvertedSuite } from './convert/kata-files.ts';
+import { commentOutTests, siteOf, type TestSite } from './convert/test-sites.ts';
+import { writeDraft, type Draft } from './draft.ts';
+import { explainFailedSolution, explainPassingStarter, listTitles } from './explain-runs.ts';
+import type { Finding } from './finding.ts';
+import { withoutComments } from './syntax.ts';
+
+export interface Proof {
+  obstacles: Finding[];
+  notes: Finding[];
+  /** The number of tests that the solution has passed. */
+  tests: number;
+}
+
+/** The most that `kata.json` allows. */
+const maxSuiteMs = 300_000;
+
+/** A draft as a build reads it. */
+interface StagedDraft {
+  kata: LoadedKata;
+  stages: StageSuite[];
+}
+
+/** Stages `draft` in `dir` and proves it. On the way, it decides the draft's skipped tests, time limits and sample. */
+export async function prove(draft: Draft, dir: string): Promise<Proof> {
+  const proof: Proof = { obstacles: [], notes: [], tests: 0 };
+  try {
+    let staged = await stageDraft(draft, dir);
+    const textProblems = await checkTexts(staged.kata);
+    proof.obstacles.push(
+      ...textProblems.map((text) => ({
+        message: `${text}\nCorrect the instructions, or name others with \`--instructions\`.`,
+      })),
+    );
+    for (const [index, suite] of draft.suites.entries()) {
+      const runSolution = (): Promise<Report> =>
+        run(staged.kata, staged.stages[index] as StageSuite, staged.kata.solution);
+      let report = await runSolution();
+      const firstReport = report;
+      while (leaveOutFailedSkips(draft, suite, report, proof)) {
+        staged = await stageDraft(draft, dir);
+        report = await runSolution();
+      }
+      // Otherwise a stub that passes only the first test would count as a solution.
+      const isMostlyLeftOut = 2 * testsIn(report).length < testsIn(firstReport).length;
+      if (report.state !== 'passed' || isMostlyLeftOut)
+        proof.obstacles.push(explainFailedSolution(suite, isMostlyLeftOut ? firstReport : report));
+      proof.tests += testsIn(report).length;
+      extendStageLimit(draft, report);
+      await proveUnsolved(draft, suite, staged.kata, staged.stages[index] as StageSuite, proof);
+    }
+  } catch (error) {
+    if (!(error instanceof CourseError)) throw error;
+    const reason = error.message.slice(0, -error.hint.length).trimEnd();
+    proof.obstacles.push({ message: `The draft would not load. Correct this in the exercise: ${reason}` });
+  }
+  for (const obstacle of proof.obstacles)
+    obstacle.message = obstacle.message.replaceAll(displayPath(dir), draft.slug);
+  return proof;
+}
+
+async function stageDraft(draft: Draft, dir: string): Promise<StagedDraft> {
+  await writeDraft(draft, dir);
+  const kata = await loadKata(dir);
+  return { kata, stages: await bundleSuites(kata) };
+}
+
+/** Grades `files` as a submission. Stops at the first timeout, after which the engine would shorten the time limits. */
+async function run(kata: LoadedKata, stage: StageSuite, files: Files): Promise<Report> {
+  const request = {
+    files: toWorkspace(files, kata.starter, Object.keys(kata.solution)),
+    stages: [stage],
+    limits: { ...kata.kata.limits, suiteMs: maxSuiteMs },
+    stopAtFailure: false,
+    scripts: { packages: await packageScript(kata) },
+  };
+  const stop = new AbortController();
+  const stopAtTimeout = (event: RunEvent): void => {
+    if (event.type === 'test-finished' && event.outcome === 'timeout') stop.abort();
+  };
+  const report = await grade(request, createNodeRuntime(await writeNodeEngine()), stopAtTimeout, stop.signal);
+  return stop.signal.aborted ? { ...report, death: undefined } : report;
+}
+
+/** Each failed test of a report whose place in the suite is known. */
+function failedSites(
+  { leftOut }: Draft,
+  { sites }: ConvertedSuite,
+  report: Report,
+): [TestSite, TestReport][] {
+  const tests = testsIn(report);
+  const active = sites.filter((site) => !leftOut.has(site));
+  return tests
+    .filter(({ failures }) => failures.length > 0)
+    .flatMap((test) => {
+      const site = siteOf(test, tests, active);
+      return site ? [[site, test]] : [];
+    });
+}
+
+/** Leaves out the tests that the exercise skips and its solution fails. Returns whether there were any. */
+function leaveOutFailedSkips(draft: Draft, suite: ConvertedSuite, report: Report, { notes }: Proof): boolean {
+  const failed = failedSites(draft, suite, report).filter(([site]) => site.isSkipped);
+  for (const [site, test] of failed) {
+    draft.leftOut.add(site);
+    const [reason = ''] = test.failures.map(firstLine);
+    const others = site.path.includes(undefined) ? ' with its other cases' : '';
+    notes.push({
+      file: suite.source.path,
+      message: `The skipped test \`${titleOf(test)}\` was left out${others}, because the solution fails it: ${reason}`,
+    });
+  }
+  return failed.length > 0;
+}
+
+/** Gives a stage three times as long as its solution has needed, because real timers add up. */
+function extendStageLimit({ limits }: Draft, { durationMs = 0 }: Report): void {
+  const neededMs = 3_000 * Math.ceil(durationMs / 1_000);
+  limits.suiteMs = Math.min(Math.max(limits.suiteMs, neededMs), maxSuiteMs);
+}
+
+/** Shows that neither the starter nor empty functions pass a stage. */
+async function proveUnsolved(
+  draft: Draft,
+  suite: ConvertedSuite,
+  kata: LoadedKata,
+  stage: StageSuite,
+  { obstacles, notes }: Proof,
+): Promise<void> {
+  const file = suite.source.path;
+  const [starter, empty] = await Promise.all([run(kata, stage, kata.starter), run(kata, stage, draft.empty)]);
+  const death = starter.death ?? empty.death;
+  const free = testsIn(empty).filter(({ outcome }) => outcome === 'passed');
+  if (death) obstacles.push({ file, message: `The starter could not be graded: ${firstLine(death)}` });
+  else if (starter.state === 'passed') obstacles.push(explainPassingStarter(suite));
+  else if (empty.state === 'passed')
+    obstacles.push({
+      file,
+      message:
+        'Empty functions pass every test of this suite. Assert what the code returns, and make each test wait for its callbacks and promises.',
+    });
+  else if (free.length > 0)
+    notes.push({
+      file,
+      message: `Empty functions pass ${plural(free.length, 'test')}, which would earn points with \`grade --partial\`: ${listTitles(free.map(titleOf))}.`,
+    });
+  if (obstacles.length > 0 || suite !== draft.suites[0]) return;
+  draft.samples = await chooseSample(draft, suite, kata, starter);
+  if (Object.keys(draft.samples).length === 0)
+    notes.push({
+      file,
+      message:
+        'Its first tests do not run by themselves, so the draft has no sample test. Write one in `samples/`.',
+    });
+}
+
+const maxSampleAttempts = 3;
+
+/** The first test that tells the solution from the starter without the other tests and the rest of `hidden/`. */
+async function chooseSample(
+  draft: Draft,
+  suite: ConvertedSuite,
+  kata: LoadedKata,
+  starter: Report,
+): Promise<Files> {
+  const { name, text, sites } = suite;
+  const failed = failedSites(draft, suite, starter).map(([site]) => site);
+  const candidates = [...new Set([...failed, ...sites])].filter((site) => !draft.leftOut.has(site));
+  const [header = ''] = /^\/\/ @ts-nocheck\n/.exec(text) ?? [];
+  for (const site of candidates.slice(0, maxSampleAttempts)) {
+    const alone = withoutComments(commentOutTests(text, (index) => sites[index] !== site));
+    const sample =
+      header +
+      alone.replace(/^import '\.\/([\w-]+)';\n/gm, (line, stem: string) =>
+        `${stem}.ts` in draft.support ? '' : line,
+      );
+    const stage = { id: name, path: name, code: compileModule(sample, name) };
+    const [solved, unsolved] = await Promise.all([
+      run(kata, stage, kata.solution),
+      run(kata, stage, kata.starter),
+    ]);
+    if (solved.state === 'passed' && unsolved.state !== 'passed') return { [name]: sample };
+  }
+  return {};
+}

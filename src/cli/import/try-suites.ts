@@ -1,0 +1,155 @@
+/** One attempt at an import: converts the chosen suites with their code, and proves the result. */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { plural } from '../../domain/text.ts';
+import { declaredVersions } from '../../loaders/packages/package-bundle.ts';
+import { courseRoot } from '../../loaders/root.ts';
+import { toBrief } from './convert/brief.ts';
+import { toKataFiles } from './convert/kata-files.ts';
+import type { TestSite } from './convert/test-sites.ts';
+import type { Draft } from './draft.ts';
+import { listTitles } from './explain-runs.ts';
+import type { Finding } from './finding.ts';
+import { findInstructions } from './layout/instructions.ts';
+import { isJavaScript } from './layout/names.ts';
+import { readTestSettings, wantedVersion } from './layout/project.ts';
+import { chosenVersions, readExercise, type Exercise, type KnownFiles } from './layout/read-exercise.ts';
+import { readSource } from './layout/sources.ts';
+import { hasTypeAssertions, inspectFiles, typesRemedy } from './obstacles.ts';
+import { prove, type Proof } from './prove.ts';
+
+export interface ImportContext extends KnownFiles {
+  /** The file or folder that is imported. */
+  target: string;
+  /** The kata's future folder. */
+  destination: string;
+  instructions: readonly string[];
+  blurb: string | undefined;
+}
+
+export interface Attempt extends Proof {
+  exercise: Exercise;
+  instructions: readonly string[];
+  packages: string[];
+  /** Proven if there are no obstacles. */
+  draft?: Draft;
+}
+
+/** The most that `kata.json` allows. */
+const maxTestMs = 60_000;
+const usualSuiteMs = 30_000;
+
+/** Writes only to a temporary folder. */
+export async function trySuites(suites: readonly string[], context: ImportContext): Promise<Attempt> {
+  const { target, destination, blurb } = context;
+  const exercise = readExercise(suites, context);
+  const entry = exercise.suites[0]?.tasks[0];
+  const instructions =
+    context.instructions.length > 0
+      ? context.instructions
+      : findInstructions(target, entry?.starter ?? entry?.path ?? suites[0] ?? target);
+  const { obstacles, packages } = await inspectFiles(exercise);
+  obstacles.push(...suitesWithoutCode(exercise, obstacles));
+  for (const file of instructions) {
+    const { problem } = readSource(file);
+    if (problem !== undefined) obstacles.push({ file, message: problem });
+  }
+  const notes = versionNotes(packages, suites[0] ?? target);
+  const attempt = { exercise, instructions, packages, obstacles, notes, tests: 0 };
+  if (obstacles.length > 0) return attempt;
+
+  const files = toKataFiles(exercise);
+  const brief = toBrief(instructions.map((file) => readSource(file).text).join('\n'));
+  const configured = exercise.suites.flatMap(({ path, setupFiles }) => [path, ...setupFiles]);
+  const testMs = Math.min(Math.max(...configured.map((path) => readTestSettings(path).testMs)), maxTestMs);
+  const limits = { testMs, suiteMs: Math.max(usualSuiteMs, 2 * testMs) };
+  const leftOut = new Set(files.suites.flatMap(({ sites }) => sites).filter(({ isTodo }) => isTodo));
+  const slug = basename(destination);
+  const draft: Draft = {
+    ...files,
+    slug,
+    destination,
+    brief: brief.text,
+    blurb,
+    packages,
+    limits,
+    leftOut,
+    samples: {},
+  };
+  const staging = await mkdtemp(join(tmpdir(), 'lockstep-import-'));
+  const proof = await prove(draft, join(staging, slug)).finally(() => rm(staging, { recursive: true }));
+  if (proof.obstacles.length > 0) return { ...attempt, obstacles: proof.obstacles };
+  const briefNotes = brief.notes.map((message) => ({ file: instructions[0], message }));
+  notes.push(...codeNotes(exercise), ...files.notes, ...suiteNotes(draft), ...proof.notes, ...briefNotes);
+  return { ...attempt, tests: proof.tests, draft };
+}
+
+/** A suite's other obstacles may be the cause, so it is reported only if it has none. */
+function suitesWithoutCode({ suites }: Exercise, others: readonly Finding[]): Finding[] {
+  const idle = suites.filter(
+    ({ path, tasks }) => tasks.length === 0 && !others.some(({ file }) => file === path),
+  );
+  const usualRemedy = 'Export that code from a file, and import it here.';
+  return idle.map(({ path }) => ({
+    file: path,
+    message: `These tests use no code that a learner would write. ${hasTypeAssertions(readSource(path).text) ? typesRemedy : usualRemedy}`,
+  }));
+}
+
+function versionNotes(packages: string[], suite: string): Finding[] {
+  const installed = declaredVersions({ kata: { slug: '', packages }, dir: courseRoot });
+  return Object.entries(installed).flatMap(([name, version]) => {
+    const wanted = wantedVersion(suite, name) ?? '';
+    const [, major] = /^[~^]?(\d+)/.exec(wanted) ?? [];
+    if (major === undefined || version.startsWith(`${major}.`)) return [];
+    return [
+      {
+        message: `The exercise asks for \`${name}@${wanted}\`, but runs with the course’s ${version}. To change that, install the other version in the course.`,
+      },
+    ];
+  });
+}
+
+function codeNotes({ code }: Exercise): Finding[] {
+  const notes: Finding[] = [];
+  const paths = code.filter(({ role }) => role !== 'private').map(({ starter, path }) => starter ?? path);
+  if (paths.some(isJavaScript))
+    notes.push({ message: 'JavaScript files became `.ts` files that start with `// @ts-nocheck`.' });
+  if (new Set(paths.map((path) => dirname(path))).size > 1)
+    notes.push({ message: 'The learner’s files were moved into one folder, and their imports adjusted.' });
+  for (const each of code.filter(({ role }) => role === 'task')) {
+    if (each.starter === undefined)
+      notes.push({
+        file: each.solution,
+        message:
+          'The starter is this file without the bodies of its functions. Check that its comments, constants and constructors give nothing away.',
+      });
+    for (const file of each.all.filter((path) => path !== each.path && !chosenVersions(each).includes(path)))
+      notes.push({ file, message: 'Left out, because it is another version of the same code.' });
+  }
+  return notes;
+}
+
+function suiteNotes({ suites, leftOut }: Draft): Finding[] {
+  const list = (sites: readonly TestSite[]): string =>
+    listTitles(sites.map(({ path }) => path.at(-1) ?? '…'));
+  return suites.flatMap(({ source, sites, text }) => {
+    const enabled = sites.filter((site) => site.isSkipped && !leftOut.has(site));
+    const todos = sites.filter(({ isTodo }) => isTodo);
+    const messages: string[] = [];
+    if (enabled.length > 0)
+      messages.push(
+        `Enabled ${plural(enabled.length, 'skipped test')}, which the solution passes: ${list(enabled)}.`,
+      );
+    if (todos.length > 0)
+      messages.push(`Left out ${plural(todos.length, 'test')} without a body: ${list(todos)}.`);
+    if (hasTypeAssertions(text))
+      messages.push(
+        'Its assertions about types are not graded, because types are erased before the tests run.',
+      );
+    if (/\b(?:it|test|describe)\.only\b|\bf(?:it|describe)\(['"`]/.test(readSource(source.path).text))
+      messages.push('All its tests run, not only the focused ones.');
+    return messages.map((message) => ({ file: source.path, message }));
+  });
+}
