@@ -48,7 +48,7 @@ it('passes `check`', async () => {
 
 it.each([
   [{ packages: ['hono', 'sirv'] }, '`sirv` cannot run in a kata: it needs Node’s `fs`'],
-  [{ packages: ['hono', 'zod'] }, 'hono/http-exception'],
+  [{ packages: ['hono', 'zod'] }, '`starter/app.ts` imports `hono/http-exception`: add it'],
   [{ packages: ['hono@4'] }, 'without a version'],
   [{ python: { replaces: ['app.ts'] } }, 'cannot also have `python`'],
 ])('fails `check` with %j', async (change, reason) => {

@@ -32,7 +32,7 @@ import { lintSuite } from './rules/lint-suite.ts';
 import { startTrials, type Grader } from './trials.ts';
 import { checkTypes } from './rules/typecheck.ts';
 import { packageScript } from '../../loaders/packages/package-bundle.ts';
-import { packageProblems } from '../../loaders/packages/package-problems.ts';
+import { checkPackages } from './rules/check-packages.ts';
 import { withScripts } from '../../grading/core/job-scripts.ts';
 
 /** `tests` is empty if the suites could not run, or the check was not a full one. */
@@ -91,8 +91,7 @@ async function checkFiles(
   if (!kata) return undefined;
   const hidden = (await readFiles(join(dir, 'hidden'))) ?? {};
   const cache = await openCache(`kata-check/${kata.kata.slug}`);
-  if (kata.kata.packages?.length && !record('its packages load in the sandbox', await packageProblems(kata)))
-    return undefined;
+  if (!(await checkPackages(kata, { record, remind }))) return undefined;
   let compiles = true;
   if (depth !== 'smoke') {
     if (kata.impostors.length === 0) remind('impostors verify the suites', [noImpostorsMessage]);
