@@ -21,7 +21,12 @@ declare global {
   }
 }
 
-const worker = createWorkerRuntime({ sandboxUrl: '/sandbox.html', engineUrl: '/engine/worker.js' });
+const nodeModulesUrl = '/engine/node-modules.js';
+const worker = createWorkerRuntime({
+  sandboxUrl: '/sandbox.html',
+  engineUrl: '/engine/worker.js',
+  nodeModulesUrl,
+});
 worker.warm();
 window.gradeInWorker = (request) =>
   grade(request, worker, ({ type }) => {
@@ -34,7 +39,7 @@ window.gradePython = async ({ kata, python: files, starter }, request) => {
   return grade(request, await (python as Python).load());
 };
 
-const boot = createWebContainerBoot({ engineUrl: '/engine/node.mjs', timeoutMs: 30_000 });
+const boot = createWebContainerBoot({ engineUrl: '/engine/node.mjs', nodeModulesUrl, timeoutMs: 30_000 });
 const settled = new Promise<void>((resolve, reject) => {
   boot.subscribe((status) => {
     if (status.state === 'ready') resolve();

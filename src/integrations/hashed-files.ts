@@ -4,6 +4,7 @@ import { editorTypes } from '../loaders/bundles/editor-types.ts';
 import { hashedName } from '../loaders/bundles/hashed-name.ts';
 import { bundleHandlerEngine } from '../loaders/bundles/lab-scene.ts';
 import { labScene, nodeEngine, workerEngine } from '../loaders/bundles/lazy-files.ts';
+import { bundleNodeModules } from '../loaders/bundles/node-modules-bundle.ts';
 import { sharedFolderFiles } from '../loaders/bundles/runner-files.ts';
 import { sandboxPage } from '../loaders/bundles/sandbox-page.ts';
 
@@ -11,6 +12,7 @@ import { sandboxPage } from '../loaders/bundles/sandbox-page.ts';
 const files = [
   { address: '/engine/worker.js', name: 'grading-engine.js', build: workerEngine },
   { address: '/engine/node.mjs', name: 'node-engine.mjs', build: nodeEngine },
+  { address: '/engine/node-modules.js', name: 'node-modules.js', build: bundleNodeModules },
   { address: '/sandbox.html', name: 'sandbox.html', build: once(sandboxPage) },
   { address: '/lab/scene.js', name: 'lab-scene.js', build: labScene },
   { address: '/lab/handlers.js', name: 'lab-handlers.js', build: once(bundleHandlerEngine) },

@@ -3,8 +3,9 @@ import 'monaco-editor/languages/definitions/typescript/register';
 import { typescriptDefaults } from 'monaco-editor/languages/features/typescript/register';
 import 'monaco-editor/features/register.all';
 import { once } from '../../domain/once.ts';
-import { configureCompiler } from './compiler-options.ts';
+import { compilerOptions, configureCompiler } from './compiler-options.ts';
 import { fetchFile, fetchSiteJson } from '../../browser/loading/fetch-file.ts';
+import { nodeTypesPath } from '../../grading/node-modules/names.ts';
 import { createTypeChecker, type TypeChecker } from './type-checker.ts';
 import { provideWorkers } from './workers.ts';
 import type { Files } from '../../domain/files.ts';
@@ -20,13 +21,15 @@ export function setUp(): Monaco {
   return { ...monaco, typeChecker: createTypeChecker(typescriptDefaults) };
 }
 
-/** Gives the compiler the type declarations of Vitest, the kit and the kata's packages. */
+/** Gives the compiler the type declarations of Node, Vitest, the kit and the kata's packages. */
 const loadDeclarations = once(async (): Promise<void> => {
   const [common, ofPackages] = await Promise.all([
     fetchSiteJson<Files>('/editor/types.json'),
     fetchPackageTypes(),
   ]);
   const files = { ...ofPackages, ...common };
+  // A design's handlers have other globals, and nothing of Node.
+  if (typescriptDefaults.getCompilerOptions()['lib'] !== compilerOptions.lib) files[nodeTypesPath] = '';
   for (const [path, text] of Object.entries(files)) typescriptDefaults.addExtraLib(text, `file:///${path}`);
 });
 

@@ -30,6 +30,21 @@ export function tokenize(code: string, language: 'typescript' | 'javascript' = '
   }
 }
 
+/** The offset at which a file stops being TypeScript, if it is valid Flow. */
+export function findFlowSyntax(code: string): number | undefined {
+  const errorAs = (language: 'typescript' | 'flow'): number | undefined => {
+    try {
+      parse(code, false, language === 'typescript', language === 'flow');
+      return undefined;
+    } catch (error) {
+      return (error as { pos?: number }).pos ?? 0;
+    }
+  };
+  // The parser for Flow also accepts some ordinary mistakes.
+  const looksLikeFlow = /@flow|:\s*\?[\w{(]|\{\|/.test(code);
+  return looksLikeFlow && errorAs('flow') === undefined ? errorAs('typescript') : undefined;
+}
+
 function toTokens(code: string, { tokens, scopes }: ReturnType<typeof parse>): Token[] {
   const inFunction = new Uint8Array(tokens.length);
   // The last scope is the file.

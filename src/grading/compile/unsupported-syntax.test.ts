@@ -35,6 +35,7 @@ const rejected: [code: string, line: number, says: RegExp][] = [
     /Top-level `await` is not supported/,
   ],
   ['const f = async () => 1;\nexport const a = await f();', 2, /`await`/],
+  ['// @flow\nexport function f(a: ?string) {}', 2, /Flow.*in TypeScript/],
   ['export const a = import.meta;', 1, /`import.meta`/],
   ['export const a = 1;\nexport namespace N { export const b = 1; }', 2, /`namespace`.*an object/],
   [

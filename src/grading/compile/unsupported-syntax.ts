@@ -1,5 +1,5 @@
 import { withPlainArrows } from './generic-arrows.ts';
-import { tokenize, type Token } from './tokens.ts';
+import { findFlowSyntax, tokenize, type Token } from './tokens.ts';
 
 /** Valid TypeScript that the engine cannot run: its position, and what to write instead. */
 export interface UnsupportedSyntax {
@@ -60,7 +60,10 @@ const rules: SyntaxRule[] = [
 const namespaceMessage =
   'A `namespace` with values is not supported here: export them from a separate file, or use an object.';
 
-/** Finds valid TypeScript that the engine cannot run. Finds nothing in a file that does not parse. */
+const flowMessage =
+  'Flow’s types are not supported here: write them in TypeScript, or remove them with `flow-remove-types`.';
+
+/** Finds Flow, and valid TypeScript that the engine cannot run. Finds nothing in another file that does not parse. */
 export function findUnsupportedSyntax(code: string): UnsupportedSyntax[] {
   const tokens = tokenize(withPlainArrows(withNamespacesAsBlocks(code)));
   const byRule = tokens.flatMap(({ text, start, end }, index) => {
@@ -73,7 +76,9 @@ export function findUnsupportedSyntax(code: string): UnsupportedSyntax[] {
     ...span,
     message: namespaceMessage,
   }));
-  return [...namespaces, ...byRule].map(({ start, end, message }) => {
+  const flowAt = tokens.length === 0 ? findFlowSyntax(code) : undefined;
+  const flow = flowAt === undefined ? [] : [{ start: flowAt, end: flowAt + 1, message: flowMessage }];
+  return [...flow, ...namespaces, ...byRule].map(({ start, end, message }) => {
     const lines = code.slice(0, start).split('\n');
     const column = (lines.at(-1) ?? '').length + 1;
     return { line: lines.length, column, endColumn: column + end - start, message };

@@ -53,7 +53,7 @@ const importsNodeModule = new RegExp(
 
 /** Leaves out the word in a sentence, and a property of anything but the global object. */
 const namesBuffer = /(?:(?<!\w\.)|global\.|globalThis\.)\bBuffer\b(?! +[a-z]|\. )/;
-const declaresBuffer = /^\s*class Buffer\b/m;
+const declaresBuffer = /\bclass Buffer\b/;
 
 /** Whether a job imports one of Node's modules, or uses the global `Buffer`. A design's handlers can do neither. */
 export function usesNodeModules(job: AnyJob): boolean {

@@ -23,7 +23,7 @@ const suite: StageSuite = {
 const limits = { testMs: 30_000, suiteMs: 35_000, memoryMb: 256 };
 
 /**
- * Runs a lesson's snippet (TypeScript that may import only the kit) and calls `onLine` for each line it
+ * Runs a lesson's snippet (TypeScript that may import only the kit and some of Node's modules) and calls `onLine` for each line it
  * prints. With `goalSuite`, it also judges the goal. Never rejects; aborting `signal` stops the code, even in a loop.
  */
 export async function runSnippet(

@@ -48,7 +48,7 @@ export function confine(on: boolean): void {
   isConfined = on;
 }
 
-const functionKinds = [function () {}, function* () {}, async function () {}, async function* () {}];
+export const functionKinds = [function () {}, function* () {}, async function () {}, async function* () {}];
 
 function guardConstructor(prototype: object, roots: unknown[]): void {
   const { constructor } = prototype;

@@ -27,6 +27,8 @@ import { runJob } from './run-job.ts';
 import { serveHttp } from './http/serve-http.ts';
 import { sharedRealm } from './shared-realm.ts';
 import { bufferShim } from './imports/buffer-shim.ts';
+import { withEmbeddedModules } from './imports/embedded-modules.ts';
+import { defineNodeGlobals } from './imports/node-globals.ts';
 
 interface Envelope {
   secret: string;
@@ -42,7 +44,7 @@ const exit = process.exit.bind(process);
 const stdout = createOutput('stdout', () => exit(1));
 const stderr = createOutput('stderr', () => exit(1));
 
-/** Globals that reach outside this process, or that a browser's Worker lacks. */
+/** Globals that reach outside this process. `node-globals.ts` has stand-ins for the first three. */
 const unsafeGlobals = [
   'process',
   'Buffer',
@@ -78,7 +80,7 @@ async function runAll(): Promise<void> {
   const ownTimers = timers();
   for (let line = readLine(); line !== ''; line = timers() > ownTimers ? '' : readLine()) {
     const { secret, job } = JSON.parse(line) as { secret: string; job: Job };
-    await runJob(job, createHost(secret));
+    await runJob(withEmbeddedModules(job), createHost(secret));
   }
 }
 
@@ -131,11 +133,11 @@ function start({ secret, job }: Envelope): void {
 function run(job: Job, secret: string): void {
   onInput = () => undefined;
   clearInterval(inputTimer);
-  void runJob(job, createHost(secret)).then(() => flushAndExit(0), fail);
+  void runJob(withEmbeddedModules(job), createHost(secret)).then(() => flushAndExit(0), fail);
 }
 
 function serve(job: ServeJob, secret: string): void {
-  void serveHttp(job, createHost<ServeEvent>(secret)).then((onMessage) => {
+  void serveHttp(withEmbeddedModules(job), createHost<ServeEvent>(secret)).then((onMessage) => {
     onInput = (data) => onMessage(data as ServeMessage);
   }, fail);
 }
@@ -169,7 +171,7 @@ function createHost<Event>(secret: string): EngineHost<Event> {
     harden: (withFetchTypes) => {
       harden(withFetchTypes);
       for (const name of unsafeGlobals) Reflect.deleteProperty(globalThis, name);
-      Object.defineProperty(globalThis, 'Buffer', { value: bufferShim });
+      defineNodeGlobals({ Buffer: bufferShim });
     },
     startPython(job, sandbox, steps) {
       // Python can reach these bytes. As a `Buffer` they would lead to Node's shared pool, which holds the secret.
@@ -196,8 +198,7 @@ function createHeartbeat(secret: string): () => void {
 function compile(code: string, path: string, params: readonly string[]): ModuleFunction {
   const cached = compiled.get(path);
   if (cached?.code === code) return cached.body;
-  // The outer function shadows `Buffer`, which a browser's Worker does not have.
-  const wrapped = `(function(Buffer){return function(${params.join(',')}){${code}\n}})()`;
+  const wrapped = `(function(${params.join(',')}){${code}\n})`;
   const body = new Script(wrapped, { filename: `workspace/${path}` }).runInThisContext() as ModuleFunction;
   compiled.set(path, { code, body });
   return body;

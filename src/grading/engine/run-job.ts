@@ -31,6 +31,8 @@ import { createDetailsReader } from './failures/failure-details.ts';
 import { confine } from './harden.ts';
 import type { EngineHost, PythonSession } from './host.ts';
 import { createLibraries } from './imports/libraries.ts';
+import { resetNodeGlobals } from './imports/node-globals.ts';
+import { snapshotClient, useSnapshots, type Snapshots } from './imports/snapshots.ts';
 import { compileConfined, evaluateModule, type Builtins, type ModuleEnvironment } from './modules.ts';
 import { setPortableSort } from './portable-methods.ts';
 import { createRunner, withMissingExport } from './runner.ts';
@@ -107,6 +109,7 @@ export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
     stage = prepareStage(job, suite, host, detailsOf, program, python, recorder);
     const passedCore = await runStage(stage, config);
     if (vitest.vi.isFakeTimers()) vitest.vi.useRealTimers();
+    vitest.vi.unstubAllEnvs();
     restoreGlobals();
     if (!passedCore && (job.stopAtFailure || python?.hasCrashed())) break;
   }
@@ -157,11 +160,14 @@ function prepareStage(
       restartTimeLimit: createRestarter(job, host, () => stage.currentTest),
     },
   };
+  const libraries = createLibraries(job.scripts, host.compile);
+  // A bundled suite adds its own while it loads.
+  const snapshots: Snapshots = {};
   const plain: ModuleEnvironment = {
     modules: job.modules,
-    forSuite: { ...forSuite, ...standIns, ...confined },
+    forSuite: { ...forSuite, ...standIns, ...confined, 'lockstep/snapshots': snapshots },
     forCode: { ...forCode, ...standIns, ...(recorder && { [tracerPackage]: createTracer(recorder) }) },
-    libraries: createLibraries(job.scripts, host.compile),
+    libraries,
     compile: recorder ? rememberingBodies(host.compile) : host.compile,
     onMissingExport: (error: Error): void => {
       stage.missingExport ??= error;
@@ -175,10 +181,13 @@ function prepareStage(
     path: suite.path,
     isOwn: suite.own === true,
     load: () => {
+      resetNodeGlobals(libraries, { NODE_ENV: 'test' });
       python?.startStage(suite.id);
       const code = suite.own ? (job.modules[suite.path] ?? '') : suite.code;
       evaluateModule(environment, suite.path, job.record ? withRecordedGlobals(code) : code);
+      return useSnapshots(suite.path, snapshots);
     },
+    forgetSnapshotsOf: (task) => snapshotClient().clearTest(suite.path, task.id),
     decided: new Set(job.decided),
     only: job.only,
     sources: sourcesOf(job),

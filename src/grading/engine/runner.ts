@@ -14,7 +14,9 @@ export interface StageRun {
   path: string;
   /** Whether these are the learner's own tests. No others can skip themselves. */
   isOwn: boolean;
-  load: () => void;
+  load: () => void | Promise<void>;
+  /** Restarts the numbering of a test's snapshots, because it may be repeated. */
+  forgetSnapshotsOf?: (task: RunnerTestCase) => void;
   decided: ReadonlySet<string>;
   only: string | null | undefined;
   /** Edge tests with this tag neither run nor count. */
@@ -68,7 +70,7 @@ export function createRunner(stage: StageRun, config: object) {
     config,
     importFile: async () => {
       await stage.host.flush?.();
-      stage.load();
+      await stage.load();
     },
     onCollected([file]: RunnerTestFile[]): void {
       missingAtLoad = stage.missingExport;
@@ -94,7 +96,8 @@ export function createRunner(stage: StageRun, config: object) {
       stage.startTest?.(id);
       await stage.host.flush?.();
     },
-    onBeforeTryTask(): void {
+    onBeforeTryTask(task: RunnerTestCase): void {
+      stage.forgetSnapshotsOf?.(task);
       Object.assign(expect.getState(), noAssertions);
     },
     onAfterTryTask: checkAssertionCount,

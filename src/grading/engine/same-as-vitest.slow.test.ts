@@ -11,8 +11,7 @@ import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../domain/files.ts';
 import { tempFolderForFile } from '../../testing/temp-folder.ts';
 import { grade } from '../core/grade.ts';
-import { moduleCases } from '../compile/module-cases-fixture.ts';
-import type { ModuleCase } from '../compile/module-cases-fixture.ts';
+import { moduleCases, suiteOf } from '../compile/module-cases-fixture.ts';
 import { createNodeRuntime } from '../runtimes/node/runtime.ts';
 import type { Runtime, StageSuite } from '../core/runtime.ts';
 
@@ -30,11 +29,6 @@ beforeAll(async () => {
   runtime = createNodeRuntime(await writeNodeEngine());
   vitestVerdicts = await runVitest();
 }, 120_000);
-
-function suiteOf({ test }: ModuleCase): string {
-  const [imports, body] = test.split('\n\n');
-  return `import { expect, it } from 'vitest';\n${imports}\nit('holds', async () => {\n${body}\n});\n`;
-}
 
 /** Runs all cases with `vitest run`, each in its own folder. */
 async function runVitest(): Promise<Map<string, string>> {
@@ -102,5 +96,43 @@ describe.each(cases)('$name', ({ id, ...moduleCase }) => {
 
   it('in a helper that imports a learner’s files', async () => {
     expect(await gradeHidden(`${id}-mixed`, { 'a.ts': helper, ...suite }, rest)).toBe('passed');
+  });
+});
+
+describe('a snapshot file that Vitest wrote', () => {
+  const suite = `import { describe, expect, it } from 'vitest'; import { value } from './a';
+    describe('a \`b\`', () => it('c', { repeats: 1 }, () => {
+      expect(value).toMatchSnapshot();
+      expect(Buffer.from('a')).toMatchSnapshot();
+      expect(2).toMatchSnapshot('hint');
+    }));`;
+  const solution = { 'a.ts': 'export const value = new Map([["é", "`${a}` \\\\ \\n \\" $&"]]);' };
+  const path = '__snapshots__/up.test.ts.snap';
+  let written: string;
+  const gradeWith = (snapshots: string, files: Files = solution): Promise<string | undefined> =>
+    gradeHidden('snapshots', { 'up.test.ts': suite, [path]: snapshots }, files);
+
+  beforeAll(async () => {
+    const cwd = join(temp, 'written');
+    await writeFiles(cwd, { ...solution, 'up.test.ts': suite });
+    const args = [join(packageFolder('vitest'), 'vitest.mjs'), 'run', '--update'];
+    await new Promise((resolve) => execFile(process.execPath, args, { cwd }, resolve));
+    written = await readFile(join(cwd, path), 'utf8');
+  }, 60_000);
+
+  it('accepts the same value, also with CRLF or with Jest’s keys', async () => {
+    expect(await gradeWith(written)).toBe('passed');
+    expect(await gradeWith(`\uFEFF${written.replaceAll('\n', '\r\n')}`)).toBe('passed');
+    expect(await gradeWith(written.replace(' > hint', ': hint').replaceAll(' > ', ' '))).toBe('passed');
+  });
+
+  it('rejects another value', async () => {
+    expect(await gradeWith(written, { 'a.ts': 'export const value = 1;' })).toMatch(
+      /^Snapshot .* mismatched/,
+    );
+  });
+
+  it('fails a test whose snapshot is missing', async () => {
+    expect(await gradeWith(written.replace('c 2', 'd 2'))).toMatch(/c 2` is missing/);
   });
 });

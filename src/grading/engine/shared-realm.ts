@@ -9,6 +9,8 @@
 import { reportedRejections } from '../../kit/rejections.ts';
 import { builtIns, removeTemporal } from './harden.ts';
 import type { EngineHost } from './host.ts';
+import { nodeGlobals } from './imports/node-globals.ts';
+import { withoutEvaluation } from './refusals.ts';
 
 const { apply, defineProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 // oxlint-disable-next-line no-eval -- running the learner's code is the engine's job
@@ -67,18 +69,24 @@ export function sharedRealm(
   hidden: readonly string[],
   onError: (error: unknown) => void,
 ): Pick<EngineHost, 'harden' | 'compile' | 'settle'> {
-  const isHidden = (key: string | symbol): boolean => hidden.includes(key as string);
+  const evaluators = { eval: withoutEvaluation(evaluate), Function: withoutEvaluation(Function) };
+  const shadowed = [...hidden, ...Object.keys(evaluators), 'globalThis'];
+  const isHidden = (key: string | symbol): boolean => shadowed.includes(key as string);
+  const standInFor = (key: string | symbol): unknown =>
+    Reflect.get({ ...nodeGlobals, ...evaluators, global: visible, globalThis: visible }, key);
   const visible: object = new Proxy(globalThis, {
-    get: (target, key) => (isHidden(key) ? undefined : Reflect.get(target, key)),
-    has: (target, key) => !isHidden(key) && key in target,
+    get: (target, key) => (isHidden(key) ? standInFor(key) : Reflect.get(target, key)),
+    has: (target, key) => (isHidden(key) ? standInFor(key) !== undefined : key in target),
     set: (target, key, value) => isHidden(key) || Reflect.set(target, key, value),
   });
   return {
     harden: watchBuiltIns,
     compile(code, path, params) {
       // Only `sourceURL` is known to name a file in stack traces there.
-      const source = `(function(globalThis,${hidden.join()}){return function(${params.join()}){${code}\n}})`;
-      const body = evaluate(`${source}\n//# sourceURL=workspace/${path}`)(visible) as () => unknown;
+      const source = `(function(${shadowed.join()}){return function(${params.join()}){${code}\n}})`;
+      const body = evaluate(`${source}\n//# sourceURL=workspace/${path}`)(
+        ...shadowed.map(standInFor),
+      ) as () => unknown;
       return (...args) => loadWithoutChanges(() => apply(body, visible, args));
     },
     settle() {

@@ -1,10 +1,11 @@
 /**
  * Text patches to `node_modules/vitest/dist`, applied when `loaders/bundles/engine-bundle.ts` bundles the engine.
  * The installed files are not modified, so `vitest run` is unaffected. A replacement may use the exports of
- * `vault.ts`, `failure-headline.ts` and `thrown-value.ts`, which the bundler injects.
+ * `vault.ts`, `refusals.ts`, `failure-headline.ts` and `thrown-value.ts`, which the bundler injects.
  */
 
-export interface VitestPatch {
+/** A change to the text of a package while it is bundled. */
+export interface SourcePatch {
   reason: string;
   pattern: RegExp;
   /** As for `String.prototype.replace`: `$$` stands for one `$`. */
@@ -13,7 +14,7 @@ export interface VitestPatch {
   count: number;
 }
 
-export const vitestPatches: readonly VitestPatch[] = [
+export const vitestPatches: readonly SourcePatch[] = [
   {
     reason: 'keeps the matchers and the current `expect` out of reach of learner code',
     pattern:
@@ -78,6 +79,38 @@ export const vitestPatches: readonly VitestPatch[] = [
     replacement:
       'throw new Error("Mocking modules (`vi.mock`, `vi.resetModules` and the like) is not supported here: pass the dependency as an argument.");',
     count: 2,
+  },
+  {
+    reason: 'explains that a frozen object cannot be spied on',
+    pattern: /(?<="Vitest cannot spy on a primitive value\."\);)/g,
+    replacement: 'refuseFrozenSpy(object, key);',
+    count: 1,
+  },
+  {
+    reason: 'hands the snapshot client to the engine',
+    pattern: /(?=function getSnapshotClient\(\) \{)/g,
+    replacement: '__vault.getSnapshotClient = getSnapshotClient;',
+    count: 1,
+  },
+  {
+    reason: 'skips the search for an inline snapshot in the stack trace, which only writing needs',
+    pattern: /(?<=_resolveInlineStack\(options\) \{)/g,
+    replacement: 'return;',
+    count: 1,
+  },
+  {
+    reason: 'also finds a snapshot under Jest’s key, which joins titles with spaces and a hint with a colon',
+    pattern: /rawSnapshot\.content : this\._snapshotData\[key\]/g,
+    replacement:
+      '$& ?? this._snapshotData[key.replaceAll(" > ", " ")] ?? this._snapshotData[key.replace(/(.*) > /, "$$1: ").replaceAll(" > ", " ")]',
+    count: 1,
+  },
+  {
+    reason: 'says that a snapshot is missing, where Vitest reports a mismatch',
+    pattern: /const hasSnapshot = expected !== void 0;/g,
+    replacement:
+      '$& if (!hasSnapshot) throw new Error("The snapshot `" + key + "` is missing, and none is written here. Pass the expected text to `toMatchInlineSnapshot`. The value was: " + receivedSerialized);',
+    count: 1,
   },
   {
     reason: 'keeps the explanation of a missing error if the assertion has a message',

@@ -1,5 +1,6 @@
 import { setSafeTimers } from 'vitest/internal/browser';
 import type { Job } from '../core/runtime.ts';
+import { nodeGlobals } from './imports/node-globals.ts';
 import { __vault } from './vault.ts';
 
 /** The part of Vitest's serialised configuration that its runner reads. */
@@ -41,7 +42,10 @@ export function provideState(config: object): void {
     environment: { name: 'web' },
     providedContext: {},
     filepath: '',
-    metaEnv: {},
+    // `vi.stubEnv` writes here.
+    get metaEnv() {
+      return nodeGlobals.process?.env;
+    },
     onCleanup: () => undefined,
   };
 }

@@ -7,6 +7,8 @@ import type { Job } from '../core/runtime.ts';
 import type { ServeEvent, ServeJob, ServeMessage } from '../core/serve-protocol.ts';
 import { harden } from './harden.ts';
 import type { EngineHost } from './host.ts';
+import { defineImmediates, defineNodeGlobals } from './imports/node-globals.ts';
+import { disableEvaluation } from './refusals.ts';
 import { runJob, warmUp } from './run-job.ts';
 import { fromResponse, toRequest } from './http/http-data.ts';
 import { loadAndReport, prepareSandbox } from './http/serve-app.ts';
@@ -31,6 +33,7 @@ const unsafeGlobals =
 
 /** Call it as soon as the Worker starts. A spare one starts before its job arrives, so this is off the critical path. */
 export function awaitJob(extras: Pick<EngineHost, 'startPython'> = {}): void {
+  disableEvaluation();
   harden(true);
   const ready = warmUp(createHost(new MessageChannel().port1)).catch(() => undefined);
   scope.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
@@ -73,7 +76,11 @@ function createHost<Event>(port: MessagePort, folder = 'workspace'): EngineHost<
       evaluate(`(function(${params.join(',')}){${code}\n})\n//# sourceURL=${folder}/${path}`) as never,
     settle: reportedRejections,
     // The built-ins were frozen when this Worker started.
-    harden: removeUnsafeGlobals,
+    harden: () => {
+      removeUnsafeGlobals();
+      defineNodeGlobals();
+      defineImmediates();
+    },
     onUnhandledError: (listener) => {
       scope.addEventListener('unhandledrejection', (event: PromiseRejectionEvent) => {
         event.preventDefault();

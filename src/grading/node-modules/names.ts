@@ -42,3 +42,6 @@ export function alternativeToNodeModule(specifier: string): string | undefined {
   if (advice !== undefined || !specifier.startsWith('node:')) return advice;
   return `of Node’s modules, use only ${nodeModuleNames.map((each) => `\`${each}\``).join(', ')}`;
 }
+
+/** The path of the declarations of these modules and of Node's globals, as the editor sees it. */
+export const nodeTypesPath = 'node_modules/@types/node/index.d.ts';

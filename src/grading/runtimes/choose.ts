@@ -40,7 +40,8 @@ export const workerNotes = {
 let boot: WebContainerBoot | undefined;
 
 const pageBoot = (): WebContainerBoot => {
-  boot ??= createWebContainerBoot({ engineUrl: gradingUrls.nodeEngineUrl, timeoutMs: bootTimeoutMs });
+  const { nodeEngineUrl, nodeModulesUrl } = gradingUrls;
+  boot ??= createWebContainerBoot({ engineUrl: nodeEngineUrl, nodeModulesUrl, timeoutMs: bootTimeoutMs });
   return boot;
 };
 

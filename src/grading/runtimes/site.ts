@@ -8,6 +8,7 @@ export const gradingUrls = {
   sandboxUrl: siteUrl('/sandbox.html'),
   engineUrl: siteUrl('/engine/worker.js'),
   nodeEngineUrl: siteUrl('/engine/node.mjs'),
+  nodeModulesUrl: siteUrl('/engine/node-modules.js'),
 };
 
 let worker: WorkerRuntime | undefined;

@@ -8,8 +8,8 @@ import { packageOf } from './licence-notices.ts';
 const shared = globalThis as { lockstepPackagesByScript?: Map<string, string[]> };
 const packagesByScript = (shared.lockstepPackagesByScript ??= new Map<string, string[]>());
 
-/** Bundles one entry point, and returns its code. */
-export async function bundleScript(options: BuildOptions): Promise<string> {
+/** Bundles one entry point, and returns its code. `embedded` are other bundled scripts that it contains as text. */
+export async function bundleScript(options: BuildOptions, embedded: readonly string[] = []): Promise<string> {
   const { outputFiles, metafile } = await build({
     ...options,
     bundle: true,
@@ -22,7 +22,7 @@ export async function bundleScript(options: BuildOptions): Promise<string> {
   // A package's `browser` field can replace a file with an empty one.
   const files = inputs.filter((input) => !input.startsWith('(disabled):'));
   const packages = files.flatMap((file) => packageOf(join(root, file)) ?? []);
-  packagesByScript.set(script, packages);
+  packagesByScript.set(script, [...packages, ...embedded.flatMap(packagesIn)]);
   return script;
 }
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { once } from '../../domain/once.ts';
+import { nodeTypesPath } from '../../grading/node-modules/names.ts';
 import { backgroundResult } from '../background/jobs.ts';
 import { cachedOnDisk } from '../disk-cache.ts';
 import { importedFiles } from '../files/imported-sources.ts';
@@ -16,7 +17,13 @@ const modules = {
 const inlinedLibraries = ['lockstep', 'vitest', '@vitest/spy', '@vitest/mocker', 'fast-check', 'pure-rand'];
 
 /** The declarations that the browser's TypeScript needs: path to text. A build generates them in the background. */
-export const editorTypes = once(async () => (await backgroundResult('editorTypes')) ?? generateEditorTypes());
+export const editorTypes = once(async (): Promise<Record<string, string>> => {
+  const generated = (await backgroundResult('editorTypes')) ?? (await generateEditorTypes());
+  return {
+    ...generated,
+    [nodeTypesPath]: readFileSync(`${root}/src/grading/node-modules/types/node/index.d.ts`, 'utf8'),
+  };
+});
 
 const configPath = `${root}/src/loaders/bundles/editor-types/tsconfig.json`;
 

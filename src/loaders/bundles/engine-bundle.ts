@@ -1,63 +1,40 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { BuildOptions, Plugin } from 'esbuild';
-import { CourseError } from '../../domain/course-error.ts';
-import { plural } from '../../domain/text.ts';
-import { vitestPatches, type VitestPatch } from '../../grading/engine/vitest-patches.ts';
+import type { BuildOptions } from 'esbuild';
+import { vitestPatches } from '../../grading/engine/vitest-patches.ts';
 import { writeFileAtomically } from '../../grading/runtimes/node/code-cache.ts';
 import { courseRoot, realPath, root } from '../root.ts';
 import { bundleScript } from './bundle-script.ts';
+import { embeddingNodeModules } from './node-modules-bundle.ts';
+import { patchSources } from './patch-sources.ts';
 
 const engineDir = join(root, 'src/grading/engine');
-
-/** Applies `vitestPatches`, and fails the build if one does not match as often as it expects. */
-function patchVitest(): Plugin {
-  return {
-    name: 'patch-vitest',
-    setup({ onStart, onLoad, onEnd }) {
-      const counts = new Map<VitestPatch, number>();
-      onStart(() => vitestPatches.forEach((patch) => counts.set(patch, 0)));
-      onLoad({ filter: /node_modules[\\/]vitest[\\/]dist[\\/].*\.js$/ }, async ({ path }) => {
-        let contents = await readFile(path, 'utf8');
-        for (const patch of vitestPatches) {
-          const matches = contents.match(patch.pattern)?.length ?? 0;
-          counts.set(patch, (counts.get(patch) ?? 0) + matches);
-          contents = contents.replace(patch.pattern, patch.replacement);
-        }
-        return { contents, loader: 'js' };
-      });
-      onEnd(() => {
-        for (const [patch, found] of counts)
-          if (found !== patch.count) throw outdatedPatchError(patch, found);
-      });
-    },
-  };
-}
-
-const outdatedPatchError = ({ pattern, reason, count }: VitestPatch, found: number): CourseError =>
-  new CourseError(
-    `\`src/grading/engine/vitest-patches.ts\`: Vitest contains \`${pattern.source}\` ${plural(found, 'time')}, not ${String(count)} (the patch ${reason})`,
-    'Find the code in node_modules/vitest/dist, and update the patch and its count.',
-  );
 
 const shared: BuildOptions = {
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: 'none',
   target: 'es2022',
-  define: { 'process.env.NODE_ENV': '"production"' },
+  define: { 'process.env.NODE_ENV': '"production"', __nodeModules: 'undefined' },
   mainFields: ['module', 'main'],
   conditions: ['import', 'module'],
   inject: [
+    join(root, 'src/grading/engine/refusals.ts'),
     join(engineDir, 'vault.ts'),
     join(engineDir, 'failures/failure-headline.ts'),
     join(engineDir, 'failures/thrown-value.ts'),
   ],
   banner: { js: '"use strict";' },
   logLevel: 'silent',
-  plugins: [patchVitest()],
+  plugins: [
+    patchSources(
+      /node_modules[\\/]vitest[\\/]dist[\\/].*\.js$/,
+      vitestPatches,
+      'src/grading/engine/vitest-patches.ts',
+    ),
+  ],
 };
 
 const forNode: BuildOptions = {
@@ -84,7 +61,9 @@ const bundles = new Map<string, Promise<string>>();
 export function bundleEngine(variant: keyof typeof variants): Promise<string> {
   const cached = bundles.get(variant);
   if (cached) return cached;
-  const bundle = bundleScript({ ...shared, ...variants[variant] });
+  // In a browser, a job brings Node's modules if it uses them.
+  const bundler = variant === 'node-script' ? embeddingNodeModules : bundleScript;
+  const bundle = bundler({ ...shared, ...variants[variant] });
   bundles.set(variant, bundle);
   return bundle;
 }

@@ -1,11 +1,13 @@
 import { compileFunction } from 'node:vm';
 import type { RunBundle } from '../../domain/kata/folder-schemas.ts';
 import { z } from '../../domain/zod.ts';
+import { unsandboxedLibraries } from '../../grading/engine/imports/unsandboxed.ts';
 import { evaluateModule, type ModuleEnvironment } from '../../grading/engine/modules.ts';
 import * as kit from '../../kit/index.ts';
 import { hashFiles } from '../../local/run/starter-hashes.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 import { kataLanguages, readStarter } from '../katas/languages.ts';
+import { packageScript } from '../packages/package-bundle.ts';
 import { displayPath, problemListError } from '../problems.ts';
 import { bundleKataScript, solutionPath } from './kata-scripts.ts';
 
@@ -35,9 +37,10 @@ export async function bundleRun(loaded: LoadedKata): Promise<RunBundle> {
   );
   const error = (problems: string[]): Error =>
     problemListError(`\`${displayPath(loaded.dir)}/run.ts\``, problems, 'See “Runnable katas” in the guide.');
+  const packages = await packageScript(loaded);
   let exports: object;
   try {
-    exports = evaluateWithoutLearnerCode(code, Object.keys(loaded.starter));
+    exports = evaluateWithoutLearnerCode(code, Object.keys(loaded.starter), packages);
   } catch (thrown) {
     throw error([`It must load with the starter’s files empty: ${(thrown as Error).message}`]);
   }
@@ -52,10 +55,19 @@ export async function bundleRun(loaded: LoadedKata): Promise<RunBundle> {
   return { code, cluster: { nodes, examples }, starters };
 }
 
-function evaluateWithoutLearnerCode(code: string, paths: readonly string[]): object {
+function evaluateWithoutLearnerCode(
+  code: string,
+  paths: readonly string[],
+  packages: string | undefined,
+): object {
   const builtins = { 'lockstep/kit': kit };
   const modules = Object.fromEntries(paths.map((path) => [path, '']));
   const compile: ModuleEnvironment['compile'] = (source, _, params) =>
     compileFunction(source, params) as (...args: unknown[]) => unknown;
-  return evaluateModule({ modules, forSuite: builtins, forCode: builtins, compile }, 'run.ts', code);
+  const libraries = unsandboxedLibraries(packages, compile);
+  return evaluateModule(
+    { modules, forSuite: builtins, forCode: builtins, libraries, compile },
+    'run.ts',
+    code,
+  );
 }

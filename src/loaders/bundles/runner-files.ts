@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { folderPaths, type FolderTemplate } from '../../domain/kata/folder.ts';
 import { once } from '../../domain/once.ts';
+import { nodeTypesPath } from '../../grading/node-modules/names.ts';
 import { backgroundResult } from '../background/jobs.ts';
 import { readFiles } from '../files/folder.ts';
 import { jsonFile, launcher, typescriptFiles } from '../katas/project-files.ts';
@@ -36,6 +37,7 @@ export async function declarationFiles(): Promise<FolderTemplate> {
   const typescript = {
     '.lockstep/kit/kit.d.ts': types['node_modules/lockstep/kit/index.d.ts'] ?? '',
     '.lockstep/types/vitest.d.ts': types['node_modules/vitest/index.d.ts'] ?? '',
+    '.lockstep/types/node/index.d.ts': types[nodeTypesPath] ?? '',
     '.lockstep/types/chai.d.ts': types['node_modules/@types/chai/index.d.ts'] ?? '',
   };
   return { common: {}, languages: { typescript } };

@@ -1,9 +1,11 @@
+import { join } from 'node:path';
 import { suitesOf } from '../../domain/kata/assignment.ts';
 import { importCandidates } from '../../grading/compile/import-paths.ts';
 import type { StageSuite } from '../../grading/core/runtime.ts';
 import { cachedInBuild } from '../build-cache.ts';
 import { bundleKataCode } from './kata-bundle.ts';
 import { labelAssertions } from './label-assertions.ts';
+import { snapshotCode } from './snapshot-file.ts';
 import type { LoadedKata } from '../katas/katas.ts';
 
 /** Bundles each hidden suite with its support files, in the order of the stages. Throws a `CourseError`. */
@@ -19,7 +21,7 @@ export async function bundleSuitesWith(
   const { stages } = kata.kata;
   const workspace = { ...kata.starter, ...kata.solution };
   const entries = stages.flatMap(suitesOf);
-  const codes = await bundleKataCode(kata, {
+  const bundles = await bundleKataCode(kata, {
     kind: 'suite',
     folder: 'hidden',
     entries,
@@ -31,6 +33,8 @@ export async function bundleSuitesWith(
       return importCandidates(path).some((file) => Object.hasOwn(workspace, file)) ? path : undefined;
     },
   });
+  const snapshots = await Promise.all(entries.map((entry) => snapshotCode(join(kata.dir, 'hidden', entry))));
+  const codes = bundles.map((bundle, index) => `${snapshots[index] ?? ''}${bundle}`);
   return stages.map((stage) => ({
     id: stage.id,
     path: `${stage.id}.hidden.test.ts`,

@@ -95,7 +95,8 @@ export const tsconfig = (paths: Record<string, string[]> = {}, files: readonly s
     compilerOptions: {
       target: 'ES2023',
       lib: ['ES2023', 'DOM', 'DOM.Iterable'],
-      types: [],
+      typeRoots: ['.lockstep/types'],
+      types: ['node'],
       module: 'ESNext',
       moduleResolution: 'bundler',
       strict: true,

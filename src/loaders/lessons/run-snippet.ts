@@ -2,6 +2,7 @@ import { runInNewContext } from 'node:vm';
 import { isRecord } from '../../domain/is-record.ts';
 import { compileModule } from '../../grading/compile/compile.ts';
 import { createConsole } from '../../grading/engine/console.ts';
+import { unsandboxedLibraries } from '../../grading/engine/imports/unsandboxed.ts';
 import { evaluateModule, type ModuleEnvironment } from '../../grading/engine/modules.ts';
 import * as kit from '../../kit/index.ts';
 
@@ -38,7 +39,7 @@ function runWithin(program: string, limitMs: number): string {
     compile:
       (code, _, params) =>
       (...args) => {
-        const globals = { console, structuredClone, TextEncoder, TextDecoder, __arguments: args };
+        const globals = { Buffer, console, structuredClone, TextEncoder, TextDecoder, __arguments: args };
         const options = { timeout: limitMs, microtaskMode: 'afterEvaluate' } as const;
         runInNewContext(
           `(function(${params.join(',')}){${code}\n}).apply(this, __arguments)`,
@@ -47,6 +48,7 @@ function runWithin(program: string, limitMs: number): string {
         );
       },
   };
-  evaluateModule(world, 'snippet.ts', compileModule(program, 'snippet.ts'));
+  const libraries = unsandboxedLibraries(undefined, world.compile);
+  evaluateModule({ ...world, libraries }, 'snippet.ts', compileModule(program, 'snippet.ts'));
   return printed;
 }

@@ -18,6 +18,8 @@ const options: ts.CompilerOptions = {
     'lockstep/kit': [join(root, 'src/kit/index.ts')],
     'lockstep/lab': [join(root, 'src/lab/handlers/index.ts')],
   },
+  // Vitest's declarations refer to Node's, and also get these.
+  typeRoots: [join(root, 'src/grading/node-modules/types')],
   types: [],
   strict: true,
   // The engine's transform erases types file by file.
@@ -44,12 +46,16 @@ export interface CompilerFile {
  * suites, and the core solution and each impostor as a complete workspace. Problems name the file and line.
  */
 export const checkTypes = (kata: LoadedKata, hidden: Files): string[] =>
-  checkSources(layOutWorkspaces(kata, hidden));
+  checkSources(layOutWorkspaces(kata, hidden), options.lib, ['node']);
 
-/** `lib` names the files of TypeScript's libraries, and so the globals. */
-export function checkSources(sources: ReadonlyMap<string, CompilerFile>, lib = options.lib): string[] {
+/** `lib` names the files of TypeScript's libraries, and `types` further declarations of globals. */
+export function checkSources(
+  sources: ReadonlyMap<string, CompilerFile>,
+  lib = options.lib,
+  types: string[] = [],
+): string[] {
   const paths = [...sources].filter(([, { isCopy }]) => !isCopy).map(([path]) => path);
-  const program = ts.createProgram(paths, { ...options, lib }, createHost(sources));
+  const program = ts.createProgram(paths, { ...options, lib, types }, createHost(sources));
   const problems = paths.flatMap((path) => {
     const file = program.getSourceFile(path);
     const diagnostics = file
@@ -115,11 +121,16 @@ function createHost(sources: ReadonlyMap<string, CompilerFile>): ts.CompilerHost
   return host;
 }
 
+/** TypeScript's advice to install `@types/node` would not make the code run. */
+const installAdvice = /^Cannot find \w+ '(.*?)'.*@types\/node.*/;
+
 function formatDiagnostic(
   { file, start = 0, messageText }: ts.Diagnostic,
   sources: ReadonlyMap<string, CompilerFile>,
 ): string {
-  const text = ts.flattenDiagnosticMessageText(messageText, '\n    ');
+  const text = ts
+    .flattenDiagnosticMessageText(messageText, '\n    ')
+    .replace(installAdvice, '`$1` is not available here.');
   if (!file) return text;
   const { line } = file.getLineAndCharacterOfPosition(start);
   return `${sources.get(file.fileName)?.label ?? `\`${file.fileName}`}:${String(line + 1)}\`: ${text}`;

@@ -49,6 +49,7 @@ export async function runHiddenSimulation(
     void checkSchedule(options, use());
   const simulate: typeof kit.simulate = (cluster, _, options) => kit.simulate(cluster, use(), options);
   const forSuite = {
+    ...environment.forSuite,
     vitest: { ...environment.forSuite['vitest'], ...api },
     'lockstep/kit': { ...kit, chaos: onSchedule, everyCrash: onSchedule, simulate },
   };

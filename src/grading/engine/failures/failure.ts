@@ -148,12 +148,28 @@ function kindOf({ name, expected, stack }: ProcessedError, message: string): Fai
   return expected === undefined ? 'error' : 'assertion';
 }
 
+const errorAdvice: [message: RegExp, advice: string][] = [
+  [
+    /^(?:Maximum call stack size exceeded|too much recursion)/,
+    'Either calls are nested too deeply, as in infinite recursion, or one call has too many arguments, as in `push(...hugeArray)`.',
+  ],
+  [
+    /^Code generation from strings/,
+    '`eval` and `new Function` are not supported here: write an ordinary function.',
+  ],
+  [
+    /^process\.(?:nextTick|hrtime|uptime|cwd|exit|on|memoryUsage) is not a function/,
+    'The global `process` has only `env` here. To defer work, use `queueMicrotask` or `setImmediate`; to measure time, use `performance.now()`.',
+  ],
+  [/^__(?:dir|file)name is not defined/, 'Workspace files are not on a disk: import data from a JSON file.'],
+];
+
 /** Explains the engine's messages to a learner, who sees only their own code. */
 const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = {
-  error: (message) =>
-    /^(?:Maximum call stack size exceeded|too much recursion)/.test(message)
-      ? `${message}. Either calls are nested too deeply, as in infinite recursion, or one call has too many arguments, as in \`push(...hugeArray)\`.`
-      : message,
+  error: (message) => {
+    const advice = errorAdvice.find(([pattern]) => pattern.test(message))?.[1];
+    return advice === undefined ? message : `${message}. ${advice}`;
+  },
   tampering: (message) =>
     `${message}. The object is frozen or read-only. During grading, JavaScript’s built-ins and the values shared with the tests are frozen too.`,
   timeout: (message) => {

@@ -9,6 +9,7 @@ import { toFailure } from '../failures/failure.ts';
 import { confine } from '../harden.ts';
 import type { EngineHost, PythonSession } from '../host.ts';
 import { createLibraries } from '../imports/libraries.ts';
+import { resetNodeGlobals } from '../imports/node-globals.ts';
 import { evaluateModule } from '../modules.ts';
 
 /** A learner's server, loaded in this sandbox. */
@@ -68,6 +69,7 @@ function loadApp(sandbox: Sandbox, baseUrl: string): App {
   python?.startStage(String(Math.random()));
   const builtins = { 'lockstep/kit': kit, ...python?.packages };
   const libraries = createLibraries(job.scripts, host.compile);
+  resetNodeGlobals(libraries, {});
   const world = {
     modules: job.modules,
     forSuite: builtins,

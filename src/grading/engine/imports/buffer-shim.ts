@@ -20,8 +20,8 @@ function concat(parts: readonly Uint8Array[]): Uint8Array {
 
 /**
  * The parts of the global `Buffer` that Node's `Request` and `Response` (undici) use to read a body. The real
- * one must be removed, because its pool shares memory with the engine. Multipart forms need more than this,
- * and fail.
+ * one must be removed, because its pool shares memory with the engine. Forms need more than this, so
+ * a job that reads one gets the whole class (see `embedded-modules.ts`).
  */
 export const bufferShim = Object.freeze(
   // A function with a prototype, so that `instanceof Buffer` works.

@@ -1,4 +1,5 @@
 /** Loads Node's modules and a kata's packages from a job's scripts, so that learner code cannot change the suite's. */
+import { print } from 'lockstep/kit';
 import type { JobScripts } from '../../core/runtime.ts';
 import { nodeModuleOf, type NodeModuleName } from '../../node-modules/names.ts';
 import { freezeLibrary } from '../harden.ts';
@@ -16,17 +17,23 @@ export interface LibrarySet {
 export interface Libraries {
   forSuite: LibrarySet;
   forCode: LibrarySet;
+  /** The class `Buffer`, if there is a script with Node's modules. */
+  loadBuffer(): unknown;
 }
 
 /** What a script exports: for each specifier, a function that loads it. */
 type Loaders = Readonly<Record<string, () => unknown>>;
 type Compile = EngineHost['compile'];
 
-/** Captured before any learner code is loaded, because `assert` compares dates with it. */
-const { Date } = globalThis;
+/** What `assert` compares and prints with. Learner code can replace the global `Date`, so it is captured here. */
+const nodeScope = { Date, __print: print };
 
 /** Creates the libraries of one stage. Call it before any of that stage's learner code runs. */
-export function createLibraries(scripts: JobScripts | undefined, compile: Compile): Libraries {
+export function createLibraries(
+  scripts: JobScripts | undefined,
+  compile: Compile,
+  requireFromNode?: (name: NodeModuleName) => unknown,
+): Libraries {
   const { node, packages } = scripts ?? {};
   const keys = (node ?? packages) === undefined ? new Set<PropertyKey>() : globalKeys();
 
@@ -42,11 +49,12 @@ export function createLibraries(scripts: JobScripts | undefined, compile: Compil
 
   let shared: Loaders | undefined;
   const loadNodeModule = (name: NodeModuleName): unknown => {
+    if (requireFromNode) return requireFromNode(name);
     if (node === undefined)
       throw new Error(`To import \`node:${name}\`, write its name as a string literal.`);
     // Ordinary code assigns to an emitter's methods, which a frozen prototype would forbid. So each side gets a copy.
-    if (name === 'events') return evaluate(node, 'node', { Date })[name]?.();
-    shared ??= evaluate(node, 'node', { Date });
+    if (name === 'events') return evaluate(node, 'node', nodeScope)[name]?.();
+    shared ??= evaluate(node, 'node', nodeScope);
     // Hashes return buffers, which lead to their class.
     if (name === 'crypto') loadNodeModule('buffer');
     return freezeLibrary(shared[name]?.());
@@ -74,5 +82,6 @@ export function createLibraries(scripts: JobScripts | undefined, compile: Compil
     return { load, packageNames: () => Object.keys(packageLoaders()) };
   };
 
-  return { forSuite: createSet(), forCode: createSet() };
+  const loadBuffer = (): unknown => node && (loadNodeModule('buffer') as { Buffer: unknown }).Buffer;
+  return { forSuite: createSet(), forCode: createSet(), loadBuffer };
 }

@@ -1,3 +1,4 @@
+import { fetchingNodeModules, type NodeModulesSource } from '../fetch-node-modules.ts';
 import { toBootError } from './boot-error.ts';
 import type { BootProblem } from './boot-error.ts';
 import { bootWebContainer } from './boot.ts';
@@ -36,7 +37,7 @@ type Boot = (options: BootOptions) => Promise<BootedContainer>;
 
 /** Create only one per page. Nothing is downloaded before `start`. */
 export function createWebContainerBoot(
-  options: Omit<BootOptions, 'signal'>,
+  options: Omit<BootOptions, 'signal'> & NodeModulesSource,
   boot: Boot = bootWebContainer,
   smokeTest: typeof runSmokeTest = runSmokeTest,
 ): WebContainerBoot {
@@ -77,10 +78,11 @@ export function createWebContainerBoot(
     );
 
   const open = (container: BootedContainer, gradingProblem: string | undefined): void => {
-    const current = createWebContainerRuntime(container, () => {
+    const bare = createWebContainerRuntime(container, () => {
       close();
       begin();
     });
+    const current = fetchingNodeModules(bare, options);
     runtime = current;
     booted = container;
     dispose = () => container.teardown();

@@ -2,6 +2,7 @@ import { FetchError } from '../../../browser/loading/fetch-file.ts';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Exit, Job, Runtime } from '../../core/runtime.ts';
 import type { ServeJob, ServerRuntime } from '../../core/serve-protocol.ts';
+import { fetchingNodeModules, type NodeModulesSource } from '../fetch-node-modules.ts';
 import { openFrame } from './frame.ts';
 import type { SandboxFrame } from './frame.ts';
 
@@ -13,11 +14,9 @@ const retryTimeoutMs = 15_000;
 /** The nominal address of a server in a Worker, which is reachable only through messages. */
 const baseUrl = 'http://localhost:3000';
 
-interface WorkerOptions {
+interface WorkerOptions extends NodeModulesSource {
   sandboxUrl: string;
   engineUrl: string;
-  /** Called when a deployment has removed one of those files. */
-  onSiteUpdated?: () => void;
 }
 
 /** `warm` preloads the frame and the engine. */
@@ -30,7 +29,8 @@ export interface WorkerRuntime extends Runtime, ServerRuntime {
  * Runs jobs in Workers with an opaque origin, which have no network and no access to the site's cookies,
  * storage or DOM. Each attempt gets its own Worker. A frame whose process died is replaced.
  */
-export function createWorkerRuntime({ sandboxUrl, engineUrl, onSiteUpdated }: WorkerOptions): WorkerRuntime {
+export function createWorkerRuntime(options: WorkerOptions): WorkerRuntime {
+  const { sandboxUrl, engineUrl, onSiteUpdated } = options;
   let frame: Promise<SandboxFrame> | undefined;
   let attempts = 0;
   let running = 0;
@@ -75,13 +75,14 @@ export function createWorkerRuntime({ sandboxUrl, engineUrl, onSiteUpdated }: Wo
       running -= 1;
     }
   };
-  return {
+  const runtime: WorkerRuntime = {
     name: 'worker',
     run,
     serve: run,
     address: () => Promise.resolve(baseUrl),
     warm: () => void open().catch(() => undefined),
   };
+  return fetchingNodeModules(runtime, options);
 }
 
 /** Receives an engine's events, and can reply on the same port. */

@@ -1,6 +1,7 @@
 /** The entry of a node's process. The runner starts it and controls it over IPC. */
 import { compileFunction } from 'node:vm';
 import { toFailure } from '../../../grading/engine/failures/failure.ts';
+import { unsandboxedLibraries } from '../../../grading/engine/imports/unsandboxed.ts';
 import { evaluateModule, type ModuleEnvironment } from '../../../grading/engine/modules.ts';
 import { createProgramChannel } from '../../../grading/engine/program-channel.ts';
 import { ProgramConnection } from '../../../grading/programs/connection.ts';
@@ -58,14 +59,18 @@ function connectStandIns({ kata, declared }: ProgramJob, storage: FileStorage): 
   };
 }
 
-function loadDefinition({ code, modules, program }: NodeJob, storage: FileStorage): ClusterDefinition {
+function loadDefinition(
+  { code, modules, program, scripts }: NodeJob,
+  storage: FileStorage,
+): ClusterDefinition {
   const builtins = {
     'lockstep/kit': kit,
     ...(program && { [standInPackage]: connectStandIns(program, storage) }),
   };
   const compile: ModuleEnvironment['compile'] = (source, path, params) =>
     compileFunction(`${source}\n//# sourceURL=workspace/${path}`, params) as (...args: unknown[]) => unknown;
-  const environment = { modules, forSuite: builtins, forCode: builtins, compile };
+  const libraries = unsandboxedLibraries(scripts?.packages, compile);
+  const environment = { modules, forSuite: builtins, forCode: builtins, libraries, compile };
   return evaluateModule(environment, 'run.ts', code) as ClusterDefinition;
 }
 

@@ -1,0 +1,7 @@
+import type { APIRoute } from 'astro';
+import { bundleNodeModules } from '../../loaders/bundles/node-modules-bundle.ts';
+
+export const GET: APIRoute = async () =>
+  new Response(await bundleNodeModules(), {
+    headers: { 'Content-Type': 'text/javascript; charset=utf-8' },
+  });
