@@ -37,7 +37,8 @@ export function isCourse(folder: string): boolean {
 /** Resolves the folder of the package `name` from `folder`; npm may have hoisted it. */
 export const findPackage = (name: string, folder = root): string | undefined =>
   createRequire(join(folder, 'package.json'))
-    .resolve.paths(name)
+    // With the slash, a name such as `assert` means the package, and not Node's module.
+    .resolve.paths(`${name}/`)
     ?.map((modulesDir) => join(modulesDir, name))
     .find((path) => existsSync(path));
 
