@@ -64,6 +64,7 @@ const readers = [
       'a-course-of-your-own',
       'writing-lessons',
       'your-first-kata',
+      'importing-exercises',
       'suites-that-catch-wrong-solutions',
       'python',
       'figures-and-widgets',
