@@ -1,9 +1,13 @@
 /** Turns the runs that disprove a draft into obstacles. */
+import ts from 'typescript';
 import { firstLine, testsIn, titleOf } from '../../checks/kata/rules/check-reports.ts';
 import type { Failure, Report } from '../../domain/report.ts';
 import { plural, truncate } from '../../domain/text.ts';
 import type { ConvertedSuite } from './convert/kata-files.ts';
 import { quoteAll, type Finding } from './finding.ts';
+import { isPair, type CodeFile } from './layout/read-exercise.ts';
+import { readSource } from './layout/sources.ts';
+import { isSameCode } from './layout/versions.ts';
 import { hasTypeAssertions, typesRemedy } from './obstacles.ts';
 
 const maxListed = 5;
@@ -16,11 +20,15 @@ export function listTitles(titles: readonly string[]): string {
 /** Remedies by the message of a failure, for what differs between the sandbox and Node. The first that fits applies. */
 const remedies: [RegExp, string][] = [
   [
+    /^No test (?:suite )?found/,
+    'Add a test that calls the code. A suite that only has to compile grades nothing, because types are erased.',
+  ],
+  [
     /\b(?:document|window|localStorage|HTMLElement)`? is not defined/,
     'A kata has no DOM. Test the logic without the page.',
   ],
   [
-    /\bfetch\b/,
+    /\bfetch`? is not/,
     'A kata has no network. Pass a `fetch` function to the code, or replace the global one with `vi.stubGlobal`.',
   ],
   [
@@ -59,7 +67,8 @@ export function explainFailedSolution({ source }: ConvertedSuite, report: Report
   const advice = new Set(
     [...byReason.keys()].flatMap((reason) => remedies.find(([pattern]) => pattern.test(reason))?.[1] ?? []),
   );
-  if (source.tasks.every(({ starter }) => starter === undefined))
+  const mayBeUnsolved = advice.size === 0 && source.tasks.every(({ starter }) => starter === undefined);
+  if (mayBeUnsolved)
     advice.add(
       'Only one version of the code was found. If that is the starter, name the solved one with `--solution`.',
     );
@@ -70,17 +79,33 @@ export function explainFailedSolution({ source }: ConvertedSuite, report: Report
       ? `The solution fails ${String(failed.length)} of ${plural(tests.length, 'test')}:`
       : 'The suite does not run with the solution:';
   const examples = [...byReason.values()].slice(0, maxListed).map((line) => `  ${line}`);
-  return { file: source.path, message: [headline, ...examples, ...advice].join('\n') };
+  const message = [headline, ...examples, ...advice].join('\n');
+  return { file: source.path, message, mayBeUnsolved };
 }
 
 export function explainPassingStarter({ source, text }: ConvertedSuite): Finding {
-  const file = source.path;
-  const isDerived = source.tasks.every(({ starter }) => starter === undefined);
-  const headline = isDerived
-    ? 'The starter that was made from the solution passes every test.'
-    : 'The starter passes every test.';
-  const usualRemedy = isDerived
-    ? 'Write a starter, and name it with `--starter`.'
-    : 'Add a test that it fails, or name an unsolved version with `--starter`. If the task is to correct types, it cannot be graded: they are erased before the tests run.';
-  return { file, message: `${headline} ${hasTypeAssertions(text) ? typesRemedy : usualRemedy}` };
+  const obstacle = (...sentences: string[]): Finding => ({ file: source.path, message: sentences.join(' ') });
+  if (source.tasks.every(({ starter }) => starter === undefined))
+    return obstacle(
+      'The starter that was made from the solution passes every test.',
+      'Write a starter, and name it with `--starter`.',
+    );
+  const headline = 'The starter passes every test.';
+  const remedy =
+    'Name an unsolved version with `--starter`, or name this starter with `--solution` to have one made from it.';
+  if (!source.tasks.some(isPair))
+    return obstacle(
+      headline,
+      'It has the same code as the solution, and a kata does not grade tests that learners write.',
+      remedy,
+    );
+  if (hasTypeAssertions(text) || source.tasks.every(differsOnlyInTypes))
+    return obstacle(headline, typesRemedy);
+  return obstacle(headline, remedy);
+}
+
+function differsOnlyInTypes({ starter = '', solution }: CodeFile): boolean {
+  const erased = (path: string): string =>
+    ts.transpile(readSource(path).text, { target: ts.ScriptTarget.ESNext });
+  return starter !== '' && isSameCode(erased(starter), erased(solution));
 }

@@ -7,6 +7,8 @@ export interface Finding {
   file?: string | undefined;
   line?: number | undefined;
   message: string;
+  /** Set if the code that was taken for the solution may be the starter. */
+  mayBeUnsolved?: boolean;
 }
 
 /** The path of `file` as seen from the exercise's folder. */

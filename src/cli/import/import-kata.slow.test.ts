@@ -115,5 +115,7 @@ test('imports a folder of exercises, in JavaScript too, and writes only the draf
   const { checks, tests } = await checkKata(join(katas, 'halve'));
   expect(checks.flatMap(({ problems }) => problems)).toEqual([]);
   expect(tests).toHaveLength(2);
-  expect(await readFile(join(katas, 'halve/hidden/halve.test.ts'), 'utf8')).toMatch(/\/\/ +test\(.takes an hour/);
+  expect(await readFile(join(katas, 'halve/hidden/halve.test.ts'), 'utf8')).toMatch(
+    /\/\/ +test\(.takes an hour/,
+  );
 });

@@ -9,7 +9,7 @@ import { writeDraft, type Draft } from './draft.ts';
 import { pathIn, type Finding } from './finding.ts';
 import { findSuites, testFilesIn } from './layout/find-tests.ts';
 import { readExercismConfig } from './layout/instructions.ts';
-import { isSameTopic, plainStem, slugOf, topicOf } from './layout/names.ts';
+import { isSameTopic, isTestName, plainStem, slugOf, topicOf } from './layout/names.ts';
 import { readTestSettings } from './layout/project.ts';
 import { isPair, readExercise, type Suite } from './layout/read-exercise.ts';
 import { foldersAbove, isFile, isInside, readSource, sourcesIn } from './layout/sources.ts';
@@ -93,7 +93,9 @@ function noTestsError(path: string): CourseError {
   const testsTypes = sourcesIn(path).some((file) => hasTypeAssertions(readSource(file).text));
   return new CourseError(
     `\`${displayPath(path)}\` has no JavaScript or TypeScript that calls \`test\` or \`it\``,
-    testsTypes ? typesRemedy : 'If the tests are elsewhere, name them with `--tests`.',
+    testsTypes
+      ? typesRemedy
+      : 'If the tests are elsewhere, name them with `--tests`. A kata cannot be graded by its types alone.',
   );
 }
 
@@ -101,16 +103,34 @@ function noTestsError(path: string): CourseError {
 function relevantSuites(context: ImportContext): { suites: string[]; notes: Finding[] } {
   const found = findSuites(context.target);
   const { suites } = readExercise(found.suites, context);
-  const isUnreadable = (suite: Suite): boolean => readSource(suite.path).problem !== undefined;
-  const idle = suites.filter(
-    (suite) => suite.tasks.length === 0 && !isUnreadable(suite) && !isSameTopic(suite.path, context.target),
-  );
-  if (idle.length === suites.length) return found;
-  const message = 'Left out, because it imports none of the files that learners write.';
+  const main = suites.filter((suite) => isMain(suite, context));
+  // A test file that imports no code may seem to test its own helper functions.
+  const withCode = suites.filter(({ path, hasOwnCode }) => !hasOwnCode || !isTestName(path));
+  const choices = [main, withCode, suites].map((group) => group.flatMap((suite) => suite.tasks));
+  const tasks = choices.find(({ length }) => length > 0) ?? [];
+  const isRelevant = (suite: Suite): boolean =>
+    tasks.length === 0 ||
+    main.includes(suite) ||
+    suite.tasks.some((task) => tasks.includes(task)) ||
+    readSource(suite.path).problem !== undefined;
+  const message =
+    'Left out, because it does not test the files that learners write. To choose the suites yourself, use `--tests`.';
+  const notes = suites.filter((suite) => !isRelevant(suite)).map(({ path }) => ({ file: path, message }));
   return {
-    suites: suites.filter((suite) => !idle.includes(suite)).map(({ path }) => path),
-    notes: [...found.notes, ...idle.map(({ path }) => ({ file: path, message }))],
+    suites: inOrderOfNeed(suites.filter(isRelevant)).map(({ path }) => path),
+    notes: [...found.notes, ...notes],
   };
+}
+
+/** Whether a suite clearly belongs to the exercise: its code has a starter, or either has the exercise's name. */
+const isMain = ({ path, tasks }: Suite, { target }: ImportContext): boolean =>
+  isSameTopic(path, target) || tasks.some((task) => isPair(task) || isSameTopic(task.path, target));
+
+/** Stages are solved in order, so a suite comes after those whose code it needs. */
+function inOrderOfNeed(suites: readonly Suite[]): Suite[] {
+  const countNeeded = ({ files }: Suite): number =>
+    new Set(suites.flatMap(({ tasks }) => tasks).filter(({ solution }) => files.includes(solution))).size;
+  return suites.toSorted((one, other) => countNeeded(one) - countNeeded(other));
 }
 
 /**
@@ -136,7 +156,9 @@ async function tryWithoutUnrelated(
   );
   const kept = rest.exercise.suites;
   if (rest.obstacles.length > 0) return { ...attempt, obstacles: [...attempt.obstacles, ...rest.obstacles] };
-  if (options.tests || !blocked.every((suite) => isUnrelated(suite, kept, context))) {
+  // Unsolved code is more likely to be the exercise than the code that already works.
+  const hasUnsolvedCode = attempt.obstacles.some(({ mayBeUnsolved }) => mayBeUnsolved);
+  if (options.tests || hasUnsolvedCode || !blocked.every((suite) => isUnrelated(suite, kept, context))) {
     const option = ['--tests', ...kept.map(({ path }) => pathIn(context.dir, path))].join(' ');
     return {
       ...attempt,
@@ -153,13 +175,10 @@ async function tryWithoutUnrelated(
   return { ...rest, notes: [...rest.notes, ...notes] };
 }
 
-function isUnrelated(suite: Suite, others: readonly Suite[], { target }: ImportContext): boolean {
-  const isMain = ({ path, tasks }: Suite): boolean =>
-    isSameTopic(path, target) || tasks.some((task) => isPair(task) || isSameTopic(task.path, target));
-  const otherTasks = others.flatMap(({ tasks }) => tasks).map(({ solution }) => solution);
-  // Unless the main suite is known, this one may be it, and the others may only test its helpers.
-  const used = others.some(isMain) ? suite.tasks.map(({ solution }) => solution) : suite.files;
-  return !isMain(suite) && !used.some((file) => otherTasks.includes(file));
+/** A suite that uses the code of the others is related: they may only test its helpers. */
+function isUnrelated(suite: Suite, others: readonly Suite[], context: ImportContext): boolean {
+  const otherTasks = others.flatMap(({ tasks }) => tasks);
+  return !isMain(suite, context) && !otherTasks.some(({ solution }) => suite.files.includes(solution));
 }
 
 /** A project's setup file serves all its suites, and often loads something that these ones do not need. */

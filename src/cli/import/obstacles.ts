@@ -62,7 +62,7 @@ const unusablePackages: [RegExp, string][] = [
     'needs a network, which a kata does not have. Pass a `fetch` function to the code, or test a function from a `Request` to a `Response`.',
   ],
   [
-    /^(?:@testing-library\/|jsdom$|happy-dom$)/,
+    /^(?:@testing-library\/|@playwright\/|react(?:-dom)?$|jsdom$|happy-dom$)/,
     'needs a DOM, which a kata does not have. Test the logic without the page.',
   ],
   [

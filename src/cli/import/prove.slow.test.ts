@@ -189,6 +189,16 @@ test('leaves out an unrelated suite that cannot run', async () => {
   expect(notes).toMatch(/`disk.test.js`: Left out.*`fs`/);
 });
 
+test('keeps a helper whole although it has a suite of its own', async () => {
+  const { kata } = await imported({
+    'add.js': solved,
+    'add.test.js': suite,
+    'homework.js': "import * as maths from './add';\nexport const add = (a, b) => maths.add(a, b);",
+    'homework.test.js': suiteFor('./homework'),
+  });
+  expect(await outcomes(kata, "export { add } from './add';")).toEqual(['passed']);
+});
+
 test('a draft passes its check despite loose types, real timers and tests that depend on their order', async () => {
   const { kata } = await imported({
     'counter.ts': 'export class Counter { constructor(private count) {} next() { return ++this.count; } }',
@@ -211,6 +221,25 @@ describe('refuses an exercise', () => {
   const skipped = "xit('a', () => expect(add(2, 2)).toBe(4));\nxit('b', () => expect(add(2, 3)).toBe(5));";
 
   test.each<[string, Files, RegExp]>([
+    [
+      'whose suite asserts only types',
+      {
+        'add.ts': 'export const add = () => [1];',
+        'test.ts':
+          "import { add } from './add';\nit('a', () => { expectTypeOf(add().length).toBeNumber(); });",
+      },
+      /asserts only types/,
+    ],
+    [
+      'whose task could be either of two files',
+      { 'add.js': solved, 'clock.js': 'export function tick() {}', 'test.js': `import './clock';\n${suite}` },
+      /which of `clock.js`, `add.js`.*--solution/,
+    ],
+    [
+      'in which only a helper is solved',
+      { 'add.js': stub, 'test.js': suite, 'sum.js': solved, 'sum.test.js': suiteFor('./sum') },
+      /`test.js`: The solution fails/,
+    ],
     ['without a solution', { 'add.js': stub, 'test.js': suite }, /fails 1 of 1 test[^]*--solution/],
     [
       'whose solution passes only the first test',
@@ -236,7 +265,7 @@ describe('refuses an exercise', () => {
       'that grades only types',
       {
         'add.problem.ts': solved + addTest,
-        'add.solution.ts': `${solved.replace('a,', 'a: number,')}it('a', () => { expectTypeOf(add).toBeFunction(); });`,
+        'add.solution.ts': solved.replace('a,', 'a: number,') + addTest,
       },
       /Types are not graded/,
     ],

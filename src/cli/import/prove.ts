@@ -163,7 +163,7 @@ async function proveUnsolved(
       message: `Empty functions pass ${plural(free.length, 'test')}, which would earn points with \`grade --partial\`: ${listTitles(free.map(titleOf))}.`,
     });
   if (obstacles.length > 0 || suite !== draft.suites[0]) return;
-  draft.samples = await chooseSample(draft, suite, kata, starter);
+  draft.samples = await chooseSample(draft, suite, kata, [empty, starter]);
   if (Object.keys(draft.samples).length === 0)
     notes.push({
       file,
@@ -179,11 +179,14 @@ async function chooseSample(
   draft: Draft,
   suite: ConvertedSuite,
   kata: LoadedKata,
-  starter: Report,
+  unsolvedRuns: readonly Report[],
 ): Promise<Files> {
   const { name, text, sites } = suite;
-  const failed = failedSites(draft, suite, starter).map(([site]) => site);
-  const candidates = [...new Set([...failed, ...sites])].filter((site) => !draft.leftOut.has(site));
+  const failed = unsolvedRuns.map((report) => failedSites(draft, suite, report).map(([site]) => site));
+  const alwaysFailed = sites.filter((site) => failed.every((each) => each.includes(site)));
+  const candidates = [...new Set([...alwaysFailed, ...failed.flat(), ...sites])].filter(
+    (site) => !draft.leftOut.has(site),
+  );
   const [header = ''] = /^\/\/ @ts-nocheck\n/.exec(text) ?? [];
   for (const site of candidates.slice(0, maxSampleAttempts)) {
     const alone = withoutComments(commentOutTests(text, (index) => sites[index] !== site));

@@ -10,11 +10,17 @@ import { toKataFiles } from './convert/kata-files.ts';
 import type { TestSite } from './convert/test-sites.ts';
 import type { Draft } from './draft.ts';
 import { listTitles } from './explain-runs.ts';
-import type { Finding } from './finding.ts';
+import { pathIn, quoteAll, type Finding } from './finding.ts';
 import { findInstructions } from './layout/instructions.ts';
 import { isJavaScript } from './layout/names.ts';
 import { readTestSettings, wantedVersion } from './layout/project.ts';
-import { chosenVersions, readExercise, type Exercise, type KnownFiles } from './layout/read-exercise.ts';
+import {
+  chosenVersions,
+  readExercise,
+  type Exercise,
+  type KnownFiles,
+  type Suite,
+} from './layout/read-exercise.ts';
 import { readSource } from './layout/sources.ts';
 import { hasTypeAssertions, inspectFiles, typesRemedy } from './obstacles.ts';
 import { prove, type Proof } from './prove.ts';
@@ -50,7 +56,7 @@ export async function trySuites(suites: readonly string[], context: ImportContex
       ? context.instructions
       : findInstructions(target, entry?.starter ?? entry?.path ?? suites[0] ?? target);
   const { obstacles, packages } = await inspectFiles(exercise);
-  obstacles.push(...suitesWithoutCode(exercise, obstacles));
+  obstacles.push(...exercise.suites.flatMap((suite) => suiteObstacles(suite, obstacles, context.dir)));
   for (const file of instructions) {
     const { problem } = readSource(file);
     if (problem !== undefined) obstacles.push({ file, message: problem });
@@ -85,16 +91,28 @@ export async function trySuites(suites: readonly string[], context: ImportContex
   return { ...attempt, tests: proof.tests, draft };
 }
 
-/** A suite's other obstacles may be the cause, so it is reported only if it has none. */
-function suitesWithoutCode({ suites }: Exercise, others: readonly Finding[]): Finding[] {
-  const idle = suites.filter(
-    ({ path, tasks }) => tasks.length === 0 && !others.some(({ file }) => file === path),
+/** Finds why a suite cannot grade anything. One of the `others` in its file may be why it seems to use no code. */
+function suiteObstacles(
+  { path, tasks, files, isAmbiguous }: Suite,
+  others: readonly Finding[],
+  dir: string,
+): Finding[] {
+  const obstacle = (message: string): Finding[] => [{ file: path, message }];
+  const assertsValues = files.some((file) =>
+    /\b(?:expect|assert)\b *[.(<]|['":]assert\b/.test(readSource(file).text),
   );
-  const usualRemedy = 'Export that code from a file, and import it here.';
-  return idle.map(({ path }) => ({
-    file: path,
-    message: `These tests use no code that a learner would write. ${hasTypeAssertions(readSource(path).text) ? typesRemedy : usualRemedy}`,
-  }));
+  if (hasTypeAssertions(readSource(path).text) && !assertsValues)
+    return obstacle(`It asserts only types. ${typesRemedy}`);
+  if (isAmbiguous) {
+    const candidates = quoteAll(tasks.map(({ solution }) => pathIn(dir, solution)));
+    return obstacle(
+      `It is unclear which of ${candidates} learners write. Name those files with \`--solution\`.`,
+    );
+  }
+  if (tasks.length > 0 || others.some(({ file }) => file === path)) return [];
+  return obstacle(
+    'These tests use no code that a learner would write. Export that code from a file, and import it here.',
+  );
 }
 
 function versionNotes(packages: string[], suite: string): Finding[] {
@@ -123,7 +141,7 @@ function codeNotes({ code }: Exercise): Finding[] {
       notes.push({
         file: each.solution,
         message:
-          'The starter is this file without the bodies of its functions. Check that its comments, constants and constructors give nothing away.',
+          'The starter is this file without the bodies of its functions. Restore any that learners should be given, and check that the rest gives nothing away.',
       });
     for (const file of each.all.filter((path) => path !== each.path && !chosenVersions(each).includes(path)))
       notes.push({ file, message: 'Left out, because it is another version of the same code.' });

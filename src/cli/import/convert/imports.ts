@@ -11,8 +11,9 @@ export interface ImportSite {
   isErased: boolean;
 }
 
+/** Packages whose functions Vitest has under the same names. */
 export const isTestFramework = (specifier: string | undefined): boolean =>
-  specifier === 'vitest' || specifier === '@jest/globals';
+  /^(?:vitest|@jest\/globals|expect-type)$/.test(specifier ?? '');
 
 /** Packages whose assertions only a compiler checks. */
 export const isTypeTester = (specifier: string | undefined): boolean =>

@@ -4,7 +4,7 @@ import ts from 'typescript';
 import { codeStatements } from '../convert/split-tests.ts';
 import type { Finding } from '../finding.ts';
 import { hasFunctions, hasModifier } from '../syntax.ts';
-import { hasClearRole, isJson, isSameTopic, isTestName, rankOf, topicOf } from './names.ts';
+import { hasClearRole, hasSuiteSuffix, isJson, isSameTopic, isTestName, rankOf, topicOf } from './names.ts';
 import { importedFiles, resolveImport } from './project.ts';
 import { childrenOf, foldersAbove, isFile, isInside, readSource, sourcesIn } from './sources.ts';
 import { findVersions, isSameCode } from './versions.ts';
@@ -13,7 +13,7 @@ import { findVersions, isSameCode } from './versions.ts';
 export function testFilesIn(path: string): string[] {
   const files = sourcesIn(path).filter((file) => {
     const { hasTests, problem, imports } = readSource(file);
-    return hasTests || (/\.(?:test|spec)\.\w+$/.test(file) && (problem !== undefined || imports.length > 0));
+    return hasTests || (hasSuiteSuffix(file) && (problem !== undefined || imports.length > 0));
   });
   const imported = new Set(files.flatMap(importedFiles));
   return files.filter((file) => !imported.has(file) || hasGuardedTests(file));
@@ -24,6 +24,7 @@ const hasGuardedTests = (file: string): boolean => readSource(file).text.include
 /** Whether a file with tests also holds the code that they test. */
 export function hasOwnCode(file: string): boolean {
   if (hasGuardedTests(file)) return true;
+  if (!readSource(file).hasTests) return false;
   const { text, imports } = readSource(file);
   const code = codeStatements(text);
   const imported = importedFiles(file).filter((path) => !isJson(path));
@@ -41,8 +42,6 @@ export function hasOwnCode(file: string): boolean {
   return !isTestName(file) && code.some((node) => hasModifier(node, ts.SyntaxKind.ExportKeyword));
 }
 
-const hasReadme = (dir: string): boolean => childrenOf(dir).some((path) => /[/\\]readme\.mdx?$/i.test(path));
-
 /** The exercises in `path`, at any depth: folders, and files that hold both code and tests. */
 export function findExercises(path: string): string[] {
   const suites = withoutCopies(testFilesIn(path));
@@ -54,21 +53,27 @@ function exercisesAmong(allSuites: readonly string[], dir: string): string[] {
   const own = suites.filter((suite) => dirname(suite) === dir);
   const isSeries =
     own.filter((suite) => !hasGuardedTests(suite) && hasOwnCode(suite)).length > Math.max(1, own.length / 2);
-  if (own.length > 0 && !isSeries) return [dir];
-  const found = [...own];
+  const parts: string[] = [];
+  const nested: string[] = [];
   for (const folder of childrenOf(dir)) {
     if (isFile(folder) || !suites.some((suite) => isInside(folder, suite))) continue;
     const inside = exercisesAmong(suites, folder);
-    const standsAlone = (exercise: string): boolean =>
-      exercise !== folder && (isFile(exercise) || hasReadme(exercise));
-    const isPart =
-      /[/\\](?:src|lib|_*(?:test|spec)s?_*)$/.test(folder) ||
-      (topicOf(folder) === '' && inside[0] === folder);
-    const hasOnlyTests = sourcesIn(folder).every((file) => suites.includes(file) && !hasOwnCode(file));
-    if ((isPart || hasOnlyTests) && !inside.some(standsAlone)) return [dir];
-    found.push(...inside);
+    (isPartOfExercise(folder, inside, suites) ? parts : nested).push(...inside);
   }
-  return found;
+  // A repository of exercises may also have tests of its own tools.
+  const isCollection = isSeries || nested.filter(standsAlone).length > 1 || own.length + parts.length === 0;
+  return isCollection ? [...own, ...parts, ...nested] : [dir];
+}
+
+const standsAlone = (exercise: string): boolean =>
+  isFile(exercise) || childrenOf(exercise).some((path) => /[/\\](?:readme\.mdx?|\.meta)$/i.test(path));
+
+/** Whether a folder such as `src/` or `test/` belongs to the one above it. `inside` are the exercises that it seems to hold. */
+function isPartOfExercise(folder: string, inside: readonly string[], suites: readonly string[]): boolean {
+  if (inside.some((exercise) => exercise !== folder && standsAlone(exercise))) return false;
+  const hasUsualName =
+    /[/\\](?:src|lib|_*(?:test|spec)s?_*)$/.test(folder) || (topicOf(folder) === '' && inside[0] === folder);
+  return hasUsualName || sourcesIn(folder).every((file) => suites.includes(file) && !hasOwnCode(file));
 }
 
 /** Keeps one of the copies of each suite: the starter's, if that is among them. */

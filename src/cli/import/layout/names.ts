@@ -4,7 +4,8 @@ import { basename } from 'node:path';
 const solutionWord = /^(?:solutions?|solved|soln?|answers?|exemplar|proof|completed)$/;
 const starterWord = /^(?:starters?|problems?|stubs?|skeleton|unsolved)$/;
 /** These are also ordinary words, as in `final-price.js`. */
-const vagueSolutionWord = /^(?:final|finished|finish|complete|done|end|after|reference|example|meta)$/;
+const vagueSolutionWord =
+  /^(?:final|finished|finish|complete|done|end|after|reference|responses?|example|meta)$/;
 const vagueStarterWord = /^(?:start|begin|before|initial|template)$/;
 const testWord = /^(?:tests?|specs?)$/;
 const fillerWord = /^(?:src|lib|index|exercises?|challenges?|tasks?|code|ci)$/;
@@ -39,6 +40,8 @@ export function rankOf(name: string): number {
 }
 
 export const hasClearRole = (name: string): boolean => hasWord(name, solutionWord, starterWord);
+
+export const hasSuiteSuffix = (name: string): boolean => /\.(?:test|spec)\.\w+$/.test(name);
 
 export const isTestName = (name: string): boolean => hasWord(name, testWord);
 

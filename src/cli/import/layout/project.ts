@@ -115,7 +115,12 @@ export function readTestSettings(suite: string): TestSettings {
   const limits = [...valuesOf('testTimeout').filter(ts.isNumericLiteral), ...ownLimits].map((limit) =>
     Number(limit.text),
   );
-  const isOn = (key: string): boolean => valuesOf(key).some(({ kind }) => kind === ts.SyntaxKind.TrueKeyword);
+  // Since version 5, Vitest clears mocks unless it is told not to.
+  const clearsMocks = Number(/\d+/.exec(wantedVersion(suite, 'vitest') ?? '')?.[0]) >= 5;
+  const isOn = (key: string): boolean => {
+    const [value] = valuesOf(key);
+    return value ? value.getText() === 'true' : key === 'clearMocks' && clearsMocks;
+  };
   const isVitest =
     /['"]vitest['"]|\bvi\.|import\.meta\.vitest/.test(text) || /vite(?:st)?\.config/.test(config);
   return {

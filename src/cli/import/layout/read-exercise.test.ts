@@ -122,3 +122,20 @@ test('finds each exercise of a repository once', async () => {
     'src/2-sum.problem.ts',
   ]);
 });
+
+test('hides the expected values from learners, and gives them one copy of the code’s data', async () => {
+  const roles = await rolesIn({
+    'add.js': `import './rates.json';\n${stub}`,
+    'rates.json': '[]',
+    'solution/add.js': `import './rates.json';\n${solved}`,
+    'solution/rates.json': '[]',
+    'expected.js': 'export const sum = 3;',
+    'test.js': `import './expected';\n${suiteFor('./add')}`,
+  });
+  expect(roles).toEqual([
+    'suite test.js',
+    'task add.js solution/add.js',
+    'helper - rates.json',
+    'support expected.js',
+  ]);
+});

@@ -1,13 +1,13 @@
 /** Follows the imports of an exercise's suites, and gives each file that they reach its role. */
 import { dirname, relative, resolve } from 'node:path';
-import ts from 'typescript';
 import { isTestFramework } from '../convert/imports.ts';
-import { descendants, hasFunctions } from '../syntax.ts';
+import { hasFunctions } from '../syntax.ts';
+import { chooseTasks } from './choose-tasks.ts';
 import { hasOwnCode } from './find-tests.ts';
 import { hasClearRole, isJson, isSameTopic, isSourceName, isTestSupportName, rankOf } from './names.ts';
 import { importedFiles, reachable, resolveImport } from './project.ts';
 import { isFile, isInside, readSource } from './sources.ts';
-import { findVersions, isSameCode, matchVersions, namesIn, type Versions } from './versions.ts';
+import { findVersions, isSameCode, matchVersions, type Versions } from './versions.ts';
 
 /** A file of the learner's workspace. */
 export interface CodeFile extends Versions {
@@ -24,6 +24,8 @@ export interface Suite {
   setupFiles: string[];
   /** The files that it is about. */
   tasks: CodeFile[];
+  /** Whether the author has to say which of these are helpers. */
+  isAmbiguous: boolean;
   /** Every file that it needs, in both versions, and itself. */
   files: string[];
 }
@@ -90,8 +92,8 @@ export function readExercise(paths: readonly string[], known: KnownFiles): Exerc
   exercise.suites = roots.map(({ testSide, imported, ...suite }) => {
     const direct = [...new Set(imported.flatMap((path) => codeFileAt(exercise, path) ?? []))];
     const reached = reachable(direct, (file) => importsOf(exercise, chosenVersions(file)));
-    const tasks = chooseTasks(suite.path, direct, reached, known, exercise);
-    return { ...suite, tasks, files: [suite.path, ...testSide, ...reached.flatMap(chosenVersions)] };
+    const choice = tasksOf(suite.path, direct, reached, known, exercise);
+    return { ...suite, ...choice, files: [suite.path, ...testSide, ...reached.flatMap(chosenVersions)] };
   });
   for (const file of exercise.suites.flatMap(({ tasks }) => tasks)) file.role = 'task';
   const entries = roots
@@ -99,10 +101,24 @@ export function readExercise(paths: readonly string[], known: KnownFiles): Exerc
     .flatMap((path) => codeFileAt(exercise, path) ?? []);
   const inStarter = reachable(entries, ({ starter, solution }) => importsOf(exercise, [starter ?? solution]));
   for (const file of exercise.code) {
-    const isSecret = !file.starter && !inStarter.includes(file) && liesInSolution(file.path, known);
-    if (isSecret && !known.helpers.some((helper) => isInside(helper, file.path))) file.role = 'private';
+    const isSecret = file.all.length === 1 && !inStarter.includes(file) && liesInSolution(file.path, known);
+    if (isSecret && !isNamedHelper(file.path, known)) file.role = 'private';
   }
+  hideExpectations(exercise, known);
   return exercise;
+}
+
+/** Moves the data and the assertions that only the suites import to the suites, where learners cannot edit them. */
+function hideExpectations(exercise: Exercise, known: KnownFiles): void {
+  const usedByCode = importsOf(exercise, exercise.code.flatMap(chosenVersions));
+  const hidden = exercise.code.filter((file) => {
+    if (file.role !== 'helper' || usedByCode.includes(file) || isNamedHelper(file.path, known)) return false;
+    const { tree, imports } = readSource(file.path);
+    const isData = imports.length === 0 && !hasFunctions(tree);
+    return isData || imports.some(({ specifier = '' }) => /^(?:node:)?assert\b|^chai$/.test(specifier));
+  });
+  exercise.code = exercise.code.filter((file) => !hidden.includes(file));
+  exercise.support.push(...hidden.map(({ path }) => path));
 }
 
 /**
@@ -112,7 +128,11 @@ export function readExercise(paths: readonly string[], known: KnownFiles): Exerc
 function linksOf(file: string, place = file): Map<string, string> {
   const links = new Map<string, string>();
   for (const { specifier = '', isErased } of readSource(file).imports) {
-    const found = specifier && (resolveImport(file, specifier) ?? resolveImport(place, specifier));
+    if (specifier === '') continue;
+    const own = resolveImport(file, specifier);
+    const inPlace = place === file ? own : resolveImport(place, specifier);
+    const isCopiedData = own && inPlace && isJson(own) && readSource(own).text === readSource(inPlace).text;
+    const found = isCopiedData ? inPlace : (own ?? inPlace);
     if (found) links.set(specifier, found);
     else if (specifier.startsWith('.') && !isErased) {
       const path = resolve(dirname(file), specifier);
@@ -136,12 +156,7 @@ const liesInSolution = (path: string, { dir, solution }: KnownFiles): boolean =>
 /** Whether a file that `suite` imports belongs to the tests. */
 function isSupport(file: string, suite: string, known: KnownFiles): boolean {
   const { text, imports } = readSource(file);
-  if (
-    !isFile(file) ||
-    text.includes('import.meta.vitest') ||
-    known.helpers.some((helper) => isInside(helper, file))
-  )
-    return false;
+  if (!isFile(file) || text.includes('import.meta.vitest') || isNamedHelper(file, known)) return false;
   const usesFramework =
     imports.some(({ specifier }) => isTestFramework(specifier)) ||
     /^\s*expect[.(].*\)\.|\bjest\.fn\(/m.test(text);
@@ -151,12 +166,9 @@ function isSupport(file: string, suite: string, known: KnownFiles): boolean {
   if (file === solution && importedFiles(suite).includes(starter))
     return !readSource(suite).text.includes('process.env');
   const isOnlyImport = importedFiles(suite).every((each) => each === file);
-  const names = [dirname(file), ...segments(known.dir, file)].slice(
-    dirname(file) === known.dir && !/(?:tests?|specs?)_*$/.test(known.dir) ? 1 : 0,
-  );
-  return (
-    !isOnlyImport && !(isSameTopic(file, suite) && !isTestSupportName(file)) && names.some(isTestSupportName)
-  );
+  const isNamesake = isSameTopic(file, suite) && !isTestSupportName(file);
+  const base = /[/\\]_*(?:test|spec)s?_*$/.test(known.dir) ? dirname(known.dir) : known.dir;
+  return !isOnlyImport && !isNamesake && segments(base, file).some(isTestSupportName);
 }
 
 /** Adds the files in `roots` and all that their versions import. */
@@ -171,9 +183,12 @@ function addCode(exercise: Exercise, roots: readonly string[], known: KnownFiles
       all.map((each) => named.get(each)).find(Boolean);
     const solution = namedAmong(namedSolutions) ?? known.listedSolutions.get(path) ?? found.solution;
     const starter = namedAmong(namedStarters) ?? found.starter ?? path;
+    // A workshop's earlier step may have the same code, which is no starter for this step.
+    const isCopyElsewhere =
+      !isInside(known.dir, starter) && starter !== path && !isPair({ starter, solution, all });
     return {
       solution,
-      starter: starter !== solution && isFile(starter) ? starter : undefined,
+      starter: starter !== solution && isFile(starter) && !isCopyElsewhere ? starter : undefined,
       all: [...new Set([...all, starter, solution])],
     };
   };
@@ -192,39 +207,27 @@ function addCode(exercise: Exercise, roots: readonly string[], known: KnownFiles
 }
 
 /** The files that learners write for a suite, among those that it imports `direct`ly or has `reached`. */
-function chooseTasks(
+function tasksOf(
   suite: string,
   direct: CodeFile[],
   reached: CodeFile[],
   known: KnownFiles,
-  exercise: Exercise,
-): CodeFile[] {
+  { code }: Exercise,
+): Pick<Suite, 'tasks' | 'isAmbiguous'> {
   const mayBeTask = ({ path, all }: CodeFile): boolean =>
-    isSourceName(path) && !known.helpers.some((helper) => all.some((version) => isInside(helper, version)));
+    isSourceName(path) && !all.some((version) => isNamedHelper(version, known));
   const isCertain = (file: CodeFile): boolean =>
     isPair(file) || !isFile(file.path) || known.solution.includes(file.solution);
-  if (exercise.code.filter(mayBeTask).some(isCertain)) return reached.filter(mayBeTask).filter(isCertain);
-  const hasCode = ({ solution }: CodeFile): boolean => hasFunctions(readSource(solution).tree);
-  // A file without functions, such as an `index.js`, only passes on those of others.
-  const exposed = reachable(direct, (file) => (hasCode(file) ? [] : importsOf(exercise, [file.solution])));
-  const candidates = exposed.filter(mayBeTask).filter(hasCode);
-  const mentioned = new Set(
-    descendants(readSource(suite).tree)
-      .filter(ts.isIdentifier)
-      .map(({ text }) => text),
+  const candidates = reached.filter(mayBeTask);
+  if (code.filter(mayBeTask).some(isCertain))
+    return { tasks: candidates.filter(isCertain), isAmbiguous: false };
+  const { paths, isAmbiguous } = chooseTasks(
+    suite,
+    direct.filter(mayBeTask).map(({ path }) => path),
+    known.dir,
   );
-  const choices = [
-    candidates.filter(({ path }) => isSameTopic(path, suite)),
-    candidates.filter(
-      (file) =>
-        direct.includes(file) &&
-        isInside(known.dir, file.path) &&
-        !/(?:util|helper)s?\b/i.test(relative(known.dir, file.path)),
-    ),
-    candidates.filter(
-      (file) => direct.includes(file) || namesIn(file.solution).some((name) => mentioned.has(name)),
-    ),
-    candidates,
-  ];
-  return choices.find(({ length }) => length > 0) ?? direct.filter(mayBeTask);
+  return { tasks: candidates.filter(({ path }) => paths.includes(path)), isAmbiguous };
 }
+
+const isNamedHelper = (path: string, { helpers }: KnownFiles): boolean =>
+  helpers.some((helper) => isInside(helper, path));

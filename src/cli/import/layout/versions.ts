@@ -2,7 +2,7 @@
 import { basename, dirname, relative } from 'node:path';
 import { isImportStatement, rewriteImports } from '../convert/imports.ts';
 import { declaredNames, withoutComments } from '../syntax.ts';
-import { hasClearRole, isJson, isTestName, rankOf, topicOf, topicsOf } from './names.ts';
+import { hasClearRole, hasSuiteSuffix, isJson, isTestName, rankOf, topicOf, topicsOf } from './names.ts';
 import { importedFiles } from './project.ts';
 import { childrenOf, foldersAbove, isInside, readSource, sourcesIn } from './sources.ts';
 
@@ -29,7 +29,9 @@ export function findVersions(file: string): Versions {
     if (others.length === 0) continue;
     const all = [{ path: file, rank: rankOf(branch) }, ...others];
     const [lowest] = all.toSorted((one, other) => one.rank - other.rank);
-    const [highest] = all.toSorted((one, other) => other.rank - one.rank);
+    const [highest] = all.toSorted(
+      (one, other) => other.rank - one.rank || one.path.length - other.path.length,
+    );
     return { starter: lowest?.path, solution: highest?.path ?? file, all: all.map(({ path }) => path) };
   }
   return { starter: undefined, solution: file, all: [file] };
@@ -43,7 +45,8 @@ function versionsIn(sibling: string, branch: string, file: string): Candidate[] 
   const mayMatch = ['', ...wanted].includes(topicOf(sibling)) || wanted.length === 0;
   if (rank === rankOf(branch) || !mayMatch) return [];
   const isSuite = (path: string): boolean =>
-    readSource(path).hasTests && relative(dirname(branch), path).split(/[/\\]/).some(isTestName);
+    hasSuiteSuffix(path) ||
+    (readSource(path).hasTests && relative(dirname(branch), path).split(/[/\\]/).some(isTestName));
   const isVersion = (path: string): boolean =>
     isSuite(path) === isSuite(file) &&
     !importedFiles(path).includes(file) &&
@@ -87,7 +90,9 @@ const isBlank = (path: string): boolean =>
 function sharesNames(one: string, other: string): boolean {
   const names = new Set(namesIn(one));
   const isAnonymous = (path: string): boolean =>
-    /(?:module\.exports *=|export default) *(?:async *)?(?:function *)?\(/.test(readSource(path).text);
+    /(?:module\.exports *=|export default) *(?:async *)?(?:function *)?(?:[(<]|\w+ *=>|class *\{)/.test(
+      readSource(path).text,
+    );
   return namesIn(other).some((name) => names.has(name)) || (isAnonymous(one) && isAnonymous(other));
 }
 
