@@ -7,6 +7,10 @@ test.each([
     '### Task\n\nRetry \\<3 times, with \\{a} or `{b}`.',
   ],
   ['Call it:\n\n    add({ a })\n\nThat is all.', 'Call it:\n\n```\nadd({ a })\n```\n\nThat is all.'],
+  [
+    'An escaped \\` is <not> \\` code, but `{\na}` is.',
+    'An escaped \\` is \\<not> \\` code, but `{\na}` is.',
+  ],
   ['See <https://example.org>.', 'See [https://example.org](https://example.org).'],
 ])('converts %j without a loss', (markdown, text) => {
   expect(toBrief(markdown)).toEqual({ text, notes: [] });

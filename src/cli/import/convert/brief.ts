@@ -2,7 +2,8 @@
 import { markdownToMdast } from 'satteri';
 import { quoteAll } from '../finding.ts';
 
-const code = /(^[ \t>]*```[\s\S]*?^[ \t>]*```+|^~~~[\s\S]*?^~~~+|``[^\n]+?``|`[^`\n]+`)/m;
+const code =
+  /^[ \t>]*(`{3,}|~{3,})[^`\n]*\n[^]*?^[ \t>]*\1|(?<![`\\])(`+)(?!`)(?:(?!\n\s*[\n*#-])[^])*?(?<!`)\2(?!`)/gm;
 const foldedSolution =
   /<details\b[^>]*>\s*<summary\b(?:(?!<\/summary>)[^])*(?:solution|answer)[^]*?<\/details>/gi;
 const solutionSection =
@@ -23,9 +24,12 @@ export function toBrief(markdown: string): { text: string; notes: string[] } {
   const unspoilt = cleaned.replace(solutionSection, '').replace(foldedSolution, '');
   if (unspoilt !== cleaned) notes.push('The sections that show a solution were left out of the brief.');
   const removed = new Set<string>();
-  const pieces = withFences(unspoilt).split(code);
+  const pieces: string[] = [];
   // Code is set aside, because a link's text may contain some.
-  const prose = pieces.map((piece, index) => (index % 2 === 1 ? `\0${String(index)}\0` : piece)).join('');
+  const prose = withFences(unspoilt).replace(code, (piece) => {
+    pieces.push(piece);
+    return `\0${String(pieces.length - 1)}\0`;
+  });
   const text = escapeProse(withoutLocalLinks(withoutTags(prose, removed), removed));
   if (removed.size > 0)
     notes.push(

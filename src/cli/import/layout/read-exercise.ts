@@ -161,14 +161,15 @@ function isSupport(file: string, suite: string, known: KnownFiles): boolean {
     imports.some(({ specifier }) => isTestFramework(specifier)) ||
     /^\s*expect[.(].*\)\.|\bjest\.fn\(/m.test(text);
   if (isJson(file) || usesFramework) return true;
-  const { starter = '', solution } = findVersions(file);
+  const versions = findVersions(file);
+  const { starter = '', solution } = versions;
   // A suite that imports both versions, and does not choose between them, compares their results.
   if (file === solution && importedFiles(suite).includes(starter))
     return !readSource(suite).text.includes('process.env');
   const isOnlyImport = importedFiles(suite).every((each) => each === file);
   const isNamesake = isSameTopic(file, suite) && !isTestSupportName(file);
   const base = /[/\\]_*(?:test|spec)s?_*$/.test(known.dir) ? dirname(known.dir) : known.dir;
-  return !isOnlyImport && !isNamesake && segments(base, file).some(isTestSupportName);
+  return !isOnlyImport && !isPair(versions) && !isNamesake && segments(base, file).some(isTestSupportName);
 }
 
 /** Adds the files in `roots` and all that their versions import. */
