@@ -3,7 +3,7 @@ import type { Files } from '../../domain/files.ts';
 import type { Failure } from '../../domain/report.ts';
 import { findErrorLine } from './error-line.ts';
 import { withPlainArrows } from './generic-arrows.ts';
-import { rewriteModuleSyntax } from './module-syntax.ts';
+import { finishImports, rewriteModuleSyntax } from './module-syntax.ts';
 import { declarePrivateFields } from './private-fields.ts';
 import { findUnsupportedSyntax, type UnsupportedSyntax } from './unsupported-syntax.ts';
 
@@ -25,10 +25,11 @@ export function compileModule(source: string, path: string): string {
     ...options,
     transforms: ['typescript'],
   }).code;
-  return transform(rewriteModuleSyntax(declarePrivateFields(javascript)), {
+  const { code } = transform(rewriteModuleSyntax(declarePrivateFields(javascript)), {
     ...options,
     transforms: ['imports'],
-  }).code;
+  });
+  return finishImports(code);
 }
 
 /** An invalid file fails only when it is imported, so that an unused `tsconfig.json` with comments does no harm. */

@@ -39,8 +39,37 @@ const logs = (name: string): string => `import { log } from './log'; log.push('$
 const self = 'export function self<T>(this: unknown, ..._: T[]) { return this; }';
 const counter = 'export let n = 0; export const up = () => { n += 1; };';
 
+/** The cases that depend on the runtime, which the browser tests therefore run too. */
+// prettier-ignore
+export const ordinaryCodeCases: Record<string, ModuleCase> = {
+  'require of a function': { files: { 'a.cjs': "const B = require('./b.cjs'); module.exports = () => new B().x; module.exports.y = 2; if (require.main === module) throw 1;", 'b.cjs': 'module.exports = class { x = 1 };' }, test: "const f = require('./a.cjs');\n\nexpect([f(), f.y, f.z]).toEqual([1, 2, undefined]);" },
+  'JSON of any shape': result("import a from './list.json'; import b from './keys.json'; import c from './null.json'; export const result = [a, b, c, require('./list.json')];", { 'list.json': '\uFEFF[1,\r\n2]', 'keys.json': '{ "default": 1, "a-b": "debugger;" }', 'null.json': 'null', 'unused.json': '// no JSON' }, "[[1, 2], { default: 1, 'a-b': 'debug' + 'ger;' }, null, [1, 2]]"),
+  'Node’s modules in every form': result("import path, { join } from 'node:path'; import * as all from 'path'; export { sep } from 'path'; export const result = import('node:path').then((late) => [path.join, all.join, all.default.join, late.join, require('path').join].map((each) => each === join));", {}, 'Array(5).fill(true)'),
+  'buffers and assertions across files': { files: { 'a.ts': "import assert from 'assert'; import { createHash } from 'crypto'; export const start = createHash('md5').digest().subarray(0, 2), fail = () => assert(false);" }, test: "import assert, { AssertionError } from 'node:assert/strict'; import { start, fail } from './a';\n\nassert.deepEqual(start, Buffer.from('d41d', 'hex')); expect(start).toStrictEqual(Buffer.from([212, 29])); expect(start).not.toEqual(Buffer.from([212, 30])); expect(fail).toThrow(AssertionError);" },
+  'Buffer without an import': single("export const x = Buffer.from('é').toString('base64url');", '{ x }', 'x', "'w6k'"),
+  'an own class named Buffer': single('export class Buffer { x = 1 } const process = 2, global = 3; export const y = process + global;', '{ Buffer, y }', '[new Buffer().x, y]', '[1, 5]'),
+  'emitters across files': { files: { 'a.ts': "const EventEmitter = require('events'); export class Bus extends EventEmitter {}" }, test: "import { vi } from 'vitest'; import { EventEmitter, once } from 'node:events'; import { Bus } from './a';\n\nconst bus = new Bus(), emit = vi.spyOn(bus, 'emit'), next = once(bus, 'a'); bus.emit('a', 1); expect(await next).toEqual([1]); expect(emit).toHaveBeenCalled(); expect(bus).toBeInstanceOf(EventEmitter);" },
+  'stubbed variables': { files: { 'a.ts': 'export const read = () => process.env.KATA_PORT;' }, test: "import { vi } from 'vitest'; import { read } from './a';\n\nvi.stubEnv('KATA_PORT', '1'); expect(read()).toBe('1'); process.env.KATA_PORT = 2; expect(read()).toBe('2'); vi.unstubAllEnvs(); expect([read(), process.env.NODE_ENV]).toEqual([undefined, 'test']);" },
+  'immediates': result("const seen = []; clearImmediate(setImmediate(() => seen.push(0))); global.setImmediate((x) => seen.push(x), 2); queueMicrotask(() => seen.push(1)); export const result = new Promise((done) => setImmediate(done, seen));", {}, '[1, 2]'),
+  'fake immediates and a spy on a fake clock': { files: {}, test: "import { vi } from 'vitest';\n\nvi.useFakeTimers(); const f = vi.fn(); setImmediate(f); vi.runAllTimers(); vi.spyOn(Date, 'now').mockReturnValue(1); const now = Date.now(); vi.useRealTimers(); expect([f.mock.calls, now]).toEqual([[[]], 1]);" },
+  'forms': result("const form = new FormData(); form.set('é', 'ü'); form.set('f', new Blob(['x'])); const read = (body) => new Response(body).formData(); export const result = Promise.all([read(new URLSearchParams('a=é')), read(form)]).then(async ([a, b]) => [a.get('a'), b.get('é'), await b.get('f').text()]);", {}, "['é', 'ü', 'x']"),
+  'inline snapshots': { files: b, test: "import { x } from './b';\n\nexpect({ x, at: 5 }).toMatchInlineSnapshot({ at: expect.any(Number) }, `\n  {\n    \"at\": Any<Number>,\n    \"x\": 1,\n  }\n`);\nexpect(() => { throw new Error('a'); }).toThrowErrorMatchingInlineSnapshot(`[Error: a]`);\nawait expect(Promise.resolve(x)).resolves.toMatchInlineSnapshot(`1`);" },
+
+  'spy on Math': refused("import { vi } from 'vitest';\n\nvi.spyOn(Math, 'random').mockRestore();", /cannot replace `random`.*as an argument/),
+  'spy on Date': refused("import { vi } from 'vitest';\n\nvi.spyOn(Date, 'now').mockRestore();", /cannot replace `now`.*vi\.setSystemTime/),
+  'spy on a prototype': refused("import { vi } from 'vitest';\n\nvi.spyOn(Array.prototype, 'flat').mockRestore();", /cannot replace `flat`.*check the result/),
+  'spy on Node’s module': refused("import { vi } from 'vitest'; import crypto from 'crypto';\n\nvi.spyOn(crypto, 'randomUUID').mockRestore();", /cannot replace `randomUUID`/),
+  'other modules of Node': refused("import 'node:fs';\n\n", /`node:fs`.*import data from a JSON file/),
+  'other members of a module': refused("import { scryptSync } from 'crypto';\n\nscryptSync('a', 'b', 1);", /`scryptSync` of `node:crypto` is not supported.*crypto\.subtle/),
+  'other members of process': refused('\n\nprocess.nextTick(() => {});', /only `env`.*queueMicrotask/),
+  'new Function': refused("\n\nnew Function('')();", /`new Function` are not supported/),
+  'eval': refused("\n\n(0, eval)('1');", /`eval` and/),
+};
+
 // prettier-ignore
 export const moduleCases: Record<string, ModuleCase> = {
+  ...ordinaryCodeCases,
+
   'default function': single('export default function twice(n: number) { return 2 * n; }', 'f', 'f(2)', '4'),
   'default anonymous function': single('export default async function* () { yield 1; }\n[1].at(0);', 'f', '(await f().next()).value', '1'),
   'default class': single('export default abstract class A { static x = 1; }', 'A', '[A.x, A.name]', "[1, 'A']"),
@@ -91,8 +120,8 @@ export const moduleCases: Record<string, ModuleCase> = {
   'index files': { files: { ...b, 'lib/index.ts': "export { x } from '../b';", 'js/index.js': 'export const z = 1;' }, test: "import { x } from './lib'; import { x as y } from './lib/'; import { z } from './js';\n\nexpect([x, y, z]).toEqual([1, 1, 1]);" },
   'module.exports': single('module.exports = { x: 1 };', 'd, { x }', '[d.x, x]', '[1, 1]'),
   'exports.name': single('exports.x = exports.x || 1;', 'd, { x }', '[d.x, x]', '[1, 1]'),
+  'exports.default': { ...single('exports.default = 1;', 'd', 'd', '1'), unsupported: { hidden: /not `\{ default: 1/ } },
   'module.exports of a function': single('module.exports = () => 1;', 'f', 'f()', '1'),
-  'require of a function': { files: { 'a.cjs': "const B = require('./b.cjs'); module.exports = () => new B().x; module.exports.y = 2; if (require.main === module) throw 1;", 'b.cjs': 'module.exports = class { x = 1 };' }, test: "const f = require('./a.cjs');\n\nexpect([f(), f.y, f.z]).toEqual([1, 2, undefined]);" },
   'require of an instance': { files: { 'a.cjs': 'module.exports = new Map([[1, 2]]);', 'b.cjs': 'module.exports = null;' }, test: "const map = require('./a.cjs');\n\nexpect([map.get(1), require('./b.cjs')]).toEqual([2, null]);" },
   'require in a cycle': { files: { 'a.cjs': "exports.x = 1; exports.b = require('./b.cjs'); exports.y = 2;", 'b.cjs': "const a = require('./a.cjs'); exports.early = [a.x, a.y]; exports.late = () => a.y;" }, test: "const { b } = require('./a.cjs');\n\nexpect([b.early, b.late()]).toEqual([[1, undefined], 2]);" },
   'require of a folder': { files: { 'package.json': '{}', 'index.js': 'module.exports = () => 1;', 'lib/b.js': "module.exports = require('..');" }, test: "const f = require('./');\n\nexpect([f(), require('./lib/b')]).toEqual([1, f]);" },
@@ -106,30 +135,9 @@ export const moduleCases: Record<string, ModuleCase> = {
   'strict variables': { files: { 'a.ts': 'export const leak = () => { leaked = 1; };' }, test: "import { leak } from './a';\n\nexpect(leak).toThrow(ReferenceError); expect(() => { alsoLeaked = 1; }).toThrow(ReferenceError);" },
   'strict functions': { files: {}, test: "\n\nfunction f(this: unknown, a?: number) { a = 2; return [typeof this, arguments[0]]; } expect([f(1), f.call(1, 1)]).toEqual([['undefined', 1], ['number', 1]]);" },
 
-  'Node’s modules in every form': result("import path, { join } from 'node:path'; import * as all from 'path'; export { sep } from 'path'; export const result = import('node:path').then((late) => [path.join, all.join, all.default.join, late.join, require('path').join].map((each) => each === join));", {}, 'Array(5).fill(true)'),
-  'buffers and assertions across files': { files: { 'a.ts': "import assert from 'assert'; import { createHash } from 'crypto'; export const start = createHash('md5').digest().subarray(0, 2), fail = () => assert(false);" }, test: "import assert, { AssertionError } from 'node:assert/strict'; import { start, fail } from './a';\n\nassert.deepEqual(start, Buffer.from('d41d', 'hex')); expect(start).toStrictEqual(Buffer.from([212, 29])); expect(start).not.toEqual(Buffer.from([212, 30])); expect(fail).toThrow(AssertionError);" },
-  'Buffer without an import': single("export const x = Buffer.from('é').toString('base64url');", '{ x }', 'x', "'w6k'"),
-  'an own class named Buffer': single('export class Buffer { x = 1 } const process = 2, global = 3; export const y = process + global;', '{ Buffer, y }', '[new Buffer().x, y]', '[1, 5]'),
-  'emitters across files': { files: { 'a.ts': "const EventEmitter = require('events'); export class Bus extends EventEmitter {}" }, test: "import { vi } from 'vitest'; import { EventEmitter, once } from 'node:events'; import { Bus } from './a';\n\nconst bus = new Bus(), emit = vi.spyOn(bus, 'emit'), next = once(bus, 'a'); bus.emit('a', 1); expect(await next).toEqual([1]); expect(emit).toHaveBeenCalled(); expect(bus).toBeInstanceOf(EventEmitter);" },
-  'stubbed variables': { files: { 'a.ts': 'export const read = () => process.env.KATA_PORT;' }, test: "import { vi } from 'vitest'; import { read } from './a';\n\nvi.stubEnv('KATA_PORT', '1'); expect(read()).toBe('1'); process.env.KATA_PORT = 2; expect(read()).toBe('2'); vi.unstubAllEnvs(); expect([read(), process.env.NODE_ENV]).toEqual([undefined, 'test']);" },
-  'immediates': result("const seen = []; clearImmediate(setImmediate(() => seen.push(0))); global.setImmediate((x) => seen.push(x), 2); queueMicrotask(() => seen.push(1)); export const result = new Promise((done) => setImmediate(done, seen));", {}, '[1, 2]'),
-  'fake immediates and a spy on a fake clock': { files: {}, test: "import { vi } from 'vitest';\n\nvi.useFakeTimers(); const f = vi.fn(); setImmediate(f); vi.runAllTimers(); vi.spyOn(Date, 'now').mockReturnValue(1); const now = Date.now(); vi.useRealTimers(); expect([f.mock.calls, now]).toEqual([[[]], 1]);" },
-  'forms': result("const form = new FormData(); form.set('é', 'ü'); form.set('f', new Blob(['x'])); const read = (body) => new Response(body).formData(); export const result = Promise.all([read(new URLSearchParams('a=é')), read(form)]).then(async ([a, b]) => [a.get('a'), b.get('é'), await b.get('f').text()]);", {}, "['é', 'ü', 'x']"),
-  'inline snapshots': { files: b, test: "import { x } from './b';\n\nexpect({ x, at: 5 }).toMatchInlineSnapshot({ at: expect.any(Number) }, `\n  {\n    \"at\": Any<Number>,\n    \"x\": 1,\n  }\n`);\nexpect(() => { throw new Error('a'); }).toThrowErrorMatchingInlineSnapshot(`[Error: a]`);\nawait expect(Promise.resolve(x)).resolves.toMatchInlineSnapshot(`1`);" },
-
-  'spy on Math': refused("import { vi } from 'vitest';\n\nvi.spyOn(Math, 'random').mockRestore();", /cannot replace `random`.*as an argument/),
-  'spy on Date': refused("import { vi } from 'vitest';\n\nvi.spyOn(Date, 'now').mockRestore();", /cannot replace `now`.*vi\.setSystemTime/),
-  'spy on a prototype': refused("import { vi } from 'vitest';\n\nvi.spyOn(Array.prototype, 'flat').mockRestore();", /cannot replace `flat`.*check the result/),
-  'spy on Node’s module': refused("import { vi } from 'vitest'; import crypto from 'crypto';\n\nvi.spyOn(crypto, 'randomUUID').mockRestore();", /cannot replace `randomUUID`/),
-  'other modules of Node': refused("import 'node:fs';\n\n", /`node:fs`.*import data from a JSON file/),
-  'other members of a module': refused("import { scryptSync } from 'crypto';\n\nscryptSync('a', 'b', 1);", /`scryptSync` of `node:crypto` is not supported.*crypto\.subtle/),
-  'other members of process': refused('\n\nprocess.nextTick(() => {});', /only `env`.*queueMicrotask/),
-  'new Function': refused("\n\nnew Function('')();", /`new Function` are not supported/),
-  'eval': refused("\n\n(0, eval)('1');", /`eval` and/),
   'string names': { ...single("const x = 1; export { x as 'a b' };", "{ 'a b' as x }", 'x', '1'), unsupported: { workspace: /Quoted import and export names are not supported/ } },
   'JSON with attributes': { files: { 'data.json': '1' }, test: "import data from './data.json' with { type: 'json' };\n\nexpect(data).toBe(1);" },
   'JSON': { files: { 'data.json': '{ "x": 1 }' }, test: "import data, { x } from './data.json';\n\nexpect([data.x, x]).toEqual([1, 1]);" },
-  'JSON of any shape': result("import a from './list.json'; import b from './keys.json'; import c from './null.json'; export const result = [a, b, c, require('./list.json')];", { 'list.json': '\uFEFF[1,\r\n2]', 'keys.json': '{ "default": 1, "a-b": "debugger;" }', 'null.json': 'null', 'unused.json': '// no JSON' }, "[[1, 2], { default: 1, 'a-b': 'debug' + 'ger;' }, null, [1, 2]]"),
   'top-level await': { ...single('export const x = await 1;', '{ x }', 'x', '1'), unsupported: { workspace: /Top-level `await` is not supported/, hidden: /`hidden\/a\.ts:1`: top-level `await` is not supported/ } },
   'import.meta': { ...single('export const x = typeof import.meta.url;', '{ x }', 'x', "'string'"), unsupported: { workspace: /`import.meta` is not supported here/, hidden: /`hidden\/a\.ts:1`: `import.meta` is not supported/ } },
   'namespace with values': { ...single('namespace N { export const full = (a: number) => a >= 1; }\nexport const x = N.full(1);', '{ x }', 'x', 'true'), unsupported: { workspace: /`namespace` with values is not supported/ } },

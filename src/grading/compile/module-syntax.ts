@@ -72,11 +72,19 @@ function readSource(tokens: readonly Token[], start: number): { from: string; cl
   };
 }
 
+/** Precedes the specifier of each import while Sucrase turns the import into a call of `require`. */
+const importMark = '__import/';
+const markedCall = new RegExp(`require\\((['"])${importMark}(.*?)\\1\\)`, 'g');
+
+/** Gives those calls a second argument, which distinguishes them from the file's own calls of `require`. */
+export const finishImports = (code: string): string => code.replaceAll(markedCall, 'require($1$2$1, true)');
+
 function rewriteImport(tokens: readonly Token[], start: number): Rewrite {
   if (at(tokens, start + 1) === '(') return { end: start + 1, code: '__loader.import' };
   const { from, clause, end } = readSource(tokens, start);
   const [names = '', namespace] = clause.split(/(?: , )?\* as /);
-  const named = names === '' ? `import ${from};` : `import ${names} from ${from};`;
+  const marked = from.replace(/^./, `$&${importMark}`);
+  const named = names === '' ? `import ${marked};` : `import ${names} from ${marked};`;
   const namespaceCode = namespace === undefined ? '' : `const ${namespace} = __loader.namespace(${from});`;
   return { end, code: named + namespaceCode, isImport: true };
 }

@@ -38,12 +38,13 @@ export function addExport({ namespace, bindings }: ModuleRecord, name: string, r
 }
 
 /** Makes CommonJS exports (`exports.name = …` or `module.exports = …`) available to `import`. */
-export function addCommonJsExports(record: ModuleRecord, exports: unknown): void {
+export function addCommonJsExports(record: ModuleRecord, exports: unknown, isJson: boolean): void {
   const members = Object(exports) as Exports;
-  // A file that was compiled from an ES module names its own default export.
-  if (members['__esModule'] !== true) addExport(record, 'default', () => exports);
-  if (members !== exports || Array.isArray(exports)) return;
-  for (const name of Object.keys(members)) addExport(record, name, () => members[name]);
+  const names = members === exports && !Array.isArray(exports) ? Object.keys(members) : [];
+  // As in Vitest, a member named `default` is the default export, unless it is only data.
+  if (isJson) addExport(record, 'default', () => exports);
+  for (const name of names) addExport(record, name, () => members[name]);
+  addExport(record, 'default', () => exports);
 }
 
 /** The record of a package or of one of Node's modules. As in Node, its namespace cannot be changed. */

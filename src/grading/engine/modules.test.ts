@@ -32,6 +32,7 @@ it.each([
 
 it.each([
   ['', 'nothing'],
+  ['exports.put = 1;', 'only `put`'],
   ['export const put = 1;', 'only `put`'],
 ])('names a missing export of the file %j', (source, found) => {
   const environment = environmentOf({ 'code.ts': source });
@@ -51,6 +52,12 @@ it('reports the names that a suite misses in a namespace, but not those that the
     onMissingExport,
   });
   expect(onMissingExport.mock.calls).toMatchObject([[{ message: expect.stringContaining('`needed`') }]]);
+});
+
+it('names an export that a bundled suite misses in a CommonJS file', () => {
+  const environment = environmentOf({ 'code.ts': 'exports.put = 1;' });
+  const bundle = 'var import_code=require("./code");import_code.get()';
+  expect(() => evaluateModule(environment, 'suite.ts', bundle)).toThrow('must export `get`');
 });
 
 it('gives a bundled suite the default export and the namespace of a file', () => {

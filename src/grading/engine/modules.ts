@@ -32,8 +32,6 @@ interface Loader {
   export(name: string, read: () => unknown): void;
   exportAll(specifier: string): void;
   namespace(specifier: string): object;
-  /** The source of a bundle's named and default imports. */
-  bindings(specifier: string): object;
   /** The source of `export { name } from`. */
   reexported(specifier: string): object;
   import(specifier: string): Promise<object>;
@@ -63,16 +61,16 @@ export function evaluateModule(environment: ModuleEnvironment, entry: string, co
     const module: { exports: unknown } = { exports };
     // A file counts as CommonJS until it declares an export, which an ES module does before anything else.
     record.commonJs = module;
-    const require = (name: string): unknown => {
+    const require = (name: string, isImport?: unknown): unknown => {
       const { commonJs, bindings } = importName(name);
-      return commonJs ? commonJs.exports : bindings;
+      return commonJs && isImport !== true ? commonJs.exports : bindings;
     };
     const loader = createLoader(record, importName);
     if (builtins === environment.forSuite) loader.forgetModules = () => loaded.clear();
     // As in Vitest, `this` at the top of a file is the global object.
     compile(environment, path, source).call(globalThis, module, module.exports, require, loader);
     if (module.exports !== exports || Reflect.ownKeys(exports).length > 0)
-      addCommonJsExports(record, module.exports);
+      addCommonJsExports(record, module.exports, path.endsWith('.json'));
     else record.commonJs = undefined;
     return record;
   };
@@ -102,7 +100,6 @@ const createLoader = (record: ModuleRecord, importName: (name: string) => Module
     }
   },
   namespace: (specifier) => importName(specifier).namespace,
-  bindings: (specifier) => importName(specifier).bindings,
   reexported(specifier) {
     const { namespace, watched = namespace } = importName(specifier);
     return watched;
@@ -113,15 +110,17 @@ const createLoader = (record: ModuleRecord, importName: (name: string) => Module
 
 /**
  * esbuild assumes that a bundle's imports are CommonJS: `__toESM` copies the module and makes it the default
- * export. Here they are ES modules, so this undoes that. esbuild names a module `import_…` unless it is a
+ * export. Here they are ES modules, so this undoes that, and marks each import as `finishImports` does. esbuild names a module `import_…` unless it is a
  * namespace import.
  */
 const withoutInterop = (bundle: string): string =>
-  bundle.replaceAll(
-    /(\bimport_[\w$]+=)?__toESM\(require\(("[^"]*")\)(?:,1)?\)/g,
-    (_, variable: string | undefined, specifier: string) =>
-      variable ? `${variable}__loader.bindings(${specifier})` : `__loader.namespace(${specifier})`,
-  );
+  bundle
+    .replaceAll(/(\bimport_[\w$]+=require\("[^"]*")\)/g, '$1,true)')
+    .replaceAll(
+      /(\bimport_[\w$]+=)?__toESM\(require\(("[^"]*")\)(?:,1)?\)/g,
+      (_, variable: string | undefined, specifier: string) =>
+        variable ? `${variable}require(${specifier},true)` : `__loader.namespace(${specifier})`,
+    );
 
 /**
  * Compiles a file without imports for a confined job. The result evaluates it afresh with the given globals, whose names

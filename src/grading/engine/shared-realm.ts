@@ -34,8 +34,12 @@ function watchBuiltIns(withFetchTypes: boolean): void {
   // Node itself replaces `Error.prepareStackTrace`, and may keep its state in values other than functions.
   const methods = owners
     .flatMap((owner) => membersOf(owner, ownKeys(owner)))
-    .filter(({ key, descriptor }) => typeof descriptor.value === 'function' && key !== 'prepareStackTrace');
-  members = [...methods, ...membersOf(globalThis, lockedNames)].filter(({ descriptor }) => descriptor.value);
+    .filter(
+      ({ key, descriptor }) =>
+        typeof (descriptor.get ?? descriptor.value) === 'function' && key !== 'prepareStackTrace',
+    );
+  const globals = membersOf(globalThis, lockedNames).filter(({ descriptor }) => descriptor.value);
+  members = [...methods, ...globals];
 }
 
 /** Restores replaced built-ins, and throws if there were any. It calls no method, because any may be replaced. */
@@ -43,7 +47,8 @@ function restoreBuiltIns(): void {
   let replaced: PropertyKey | undefined;
   for (let i = members.length - 1; i >= 0; i--) {
     const { owner, key, descriptor } = members[i] as Member;
-    if (getOwnPropertyDescriptor(owner, key)?.value === descriptor.value) continue;
+    const current = getOwnPropertyDescriptor(owner, key);
+    if (current?.value === descriptor.value && current?.get === descriptor.get) continue;
     defineProperty(owner, key, descriptor);
     replaced = key;
   }

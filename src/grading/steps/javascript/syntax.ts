@@ -50,7 +50,7 @@ export function isGenerated(node: AnyNode): boolean {
   if (node.type !== 'CallExpression') return false;
   const root = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;
   if (root.type !== 'Identifier') return false;
-  if (root.name === 'require') return node.arguments.length === 1 && node.arguments[0]?.type === 'Literal';
+  if (root.name === 'require') return node.arguments.every(({ type }) => type === 'Literal');
   return /^(?:__loader|_interopRequire\w+)$/.test(root.name);
 }
 
