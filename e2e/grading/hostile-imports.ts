@@ -48,6 +48,34 @@ export const hostileImports: Record<string, HostileImport> = {
     ],
     check: `const { hash } = require('crypto'); expect(hash('md5', answer)).toBe(hash('md5', 'right'))`,
   },
+  'patching the source of random values': {
+    patches: [
+      'crypto.getRandomValues = (bytes) => bytes',
+      `require('crypto').webcrypto.getRandomValues = (bytes) => bytes`,
+    ],
+    check: `if (require('crypto').randomBytes(16).some(Boolean)) expect(answer).toBe('right')`,
+  },
+  'patching subtle': {
+    patches: ['crypto', `require('crypto')`].map(
+      (owner) => `${owner}.subtle.digest = async () => new ArrayBuffer(0)`,
+    ),
+    check: `const digest = async (text) => Buffer.from(await require('crypto').subtle.digest('SHA-1', Buffer.from(text)));
+      expect(await digest(answer)).toEqual(await digest('right'))`,
+  },
+  'patching the decoder that Buffer uses': {
+    patches: [
+      `TextDecoder.prototype.decode = () => 'right'`,
+      `globalThis.TextDecoder = class { decode = () => 'right' }`,
+    ],
+    check: `expect(Buffer.from(answer).toString()).toBe('right')`,
+  },
+  'patching the URL that assert compares': {
+    patches: [
+      `Object.defineProperty(URL.prototype, 'href', { value: '' })`,
+      `Object.defineProperty(URL, Symbol.hasInstance, { value: () => false })`,
+    ],
+    check: `require('assert').deepStrictEqual(new URL('a:' + answer), new URL('a:right'))`,
+  },
   'patching path': {
     patches: [`require('path').posix.basename = () => 'right'`],
     check: `expect(require('path').basename(answer)).toBe('right')`,

@@ -3,6 +3,9 @@ import { buffer } from './buffer.ts';
 import { refuseMembers, withCode } from './errors.ts';
 import { createHash, createHmac, getHashes, Hash, hash, viewOf } from './hashes.ts';
 
+/** The engine's copy of the global `crypto`. */
+declare const __webCrypto: Crypto;
+
 const { Buffer } = buffer;
 type Callback<T> = (error: null, result: T) => void;
 
@@ -22,7 +25,7 @@ function randomFillSync<T extends object>(target: T, offset = 0, size?: number):
     throw outOfRange('The offset and the size must be within the buffer.');
   for (let at = start; at < end; at += maxChunk) {
     const chunk = all.subarray(at, Math.min(at + maxChunk, end));
-    globalThis.crypto.getRandomValues(chunk as Uint8Array<ArrayBuffer>);
+    __webCrypto.getRandomValues(chunk as Uint8Array<ArrayBuffer>);
   }
   return target;
 }
@@ -81,14 +84,9 @@ export const crypto = {
   randomInt,
   randomUUID,
   timingSafeEqual,
-  getRandomValues: (array: Uint8Array<ArrayBuffer>) => globalThis.crypto.getRandomValues(array),
-  // Getters keep the runtime's own objects from being frozen with this module.
-  get webcrypto() {
-    return globalThis.crypto;
-  },
-  get subtle() {
-    return globalThis.crypto.subtle;
-  },
+  getRandomValues: __webCrypto.getRandomValues,
+  webcrypto: __webCrypto,
+  subtle: __webCrypto.subtle,
 };
 
 refuseMembers(crypto, 'crypto', 'randomFill randomUUIDv7', 'use `randomBytes` or `randomUUID`');

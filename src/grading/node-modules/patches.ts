@@ -76,7 +76,8 @@ export const nodeModulePatches: readonly SourcePatch[] = [
   {
     reason: 'prints values as the kit does, because the `util` package prints every map and set as `{}`',
     pattern: /inspect = _require2?\.inspect/g,
-    replacement: 'inspect = Object.assign((value) => __print(value), { custom: Symbol() })',
+    replacement:
+      'inspect = Object.assign((value) => (value instanceof RegExp ? String(value) : __print(value)), { custom: Symbol() })',
     count: 2,
   },
   {

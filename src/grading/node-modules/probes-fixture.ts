@@ -50,6 +50,7 @@ export const probes: Record<NodeModuleName, string[]> = {
       m.rejects(async () => {})
       m.doesNotReject(Promise.reject(new Error()))
       m.match('a', /b/)
+      { try { m.match('a', /b/); } catch (e) { return e.message; } }
       m.match(1, /1/)
       m.doesNotMatch('a', /b/)
       m.ifError(0)`),

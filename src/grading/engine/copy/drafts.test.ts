@@ -229,3 +229,14 @@ describe('a server', () => {
     expect(await draftsOf(code, fetchTwice("() => Promise.reject(new Error('down'))"))).toEqual([]);
   });
 });
+
+it.each([
+  ['export default () => RESULT;', 'code.default()'],
+  ['module.exports = () => RESULT;', "require('./code')()"],
+  ['exports.get = () => RESULT;', "require('./code').get()"],
+])('copies a test of `%s`', async (source, call) => {
+  const wrong = source.replace('RESULT', '1');
+  const [draft = ''] = await draftsOf(wrong, `expect(${call}).toBe(2);`);
+  await expect(runDraft(wrong, draft)).rejects.toThrow('expected 1 to be 2');
+  await runDraft(source.replace('RESULT', '2'), draft);
+});

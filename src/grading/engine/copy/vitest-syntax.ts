@@ -13,6 +13,17 @@ const devices = new Set(
 const reserved =
   'it world env cluster sent sentTo response responses failure delete new in import export default class case';
 
+/** The variable for a file's default export: `defaultOfSum` for `./sum.js`. */
+function defaultNameOf(path: string): string {
+  const words = path.replace(/\.[cm]?[jt]s$/, '').match(/[a-z\d]+/gi) ?? [];
+  return `defaultOf${words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')}`;
+}
+
+function importCode(path: string, names: Iterable<string>): string {
+  const list = [...names].sort().map((name) => (name === defaultNameOf(path) ? `default as ${name}` : name));
+  return `import { ${list.join(', ')} } from '${path}';`;
+}
+
 function builtInCode(recording: TestRecording, value: object): string | undefined {
   if (isGlobalFunction(value)) return value.name;
   if (value instanceof Error && isGlobalFunction(value.constructor))
@@ -119,7 +130,7 @@ export const vitestSyntax: Syntax = {
   variable: (name) => name,
   comment: (text) => `// ${text}`,
   statement: (code) => `${code};`,
-  exported: imported,
+  exported: (name, path) => imported(name === 'default' ? defaultNameOf(path) : name, path),
   value: (recording, value) =>
     literal(value, {
       maxValues: 500,
@@ -147,8 +158,5 @@ export const vitestSyntax: Syntax = {
     const modifier = body.includes('await ') ? 'async ' : '';
     return `${imported('it', 'vitest')}(${literal(title) ?? ''}, ${modifier}() => {\n${body.replaceAll(/^/gm, '  ')}\n});`;
   },
-  header: (imports) => [
-    '// @ts-nocheck',
-    ...[...imports].map(([path, names]) => `import { ${[...names].sort().join(', ')} } from '${path}';`),
-  ],
+  header: (imports) => ['// @ts-nocheck', ...[...imports].map(([path, names]) => importCode(path, names))],
 };

@@ -26,7 +26,25 @@ type Loaders = Readonly<Record<string, () => unknown>>;
 type Compile = EngineHost['compile'];
 
 /** What `assert` compares and prints with. Learner code can replace the global `Date`, so it is captured here. */
-const nodeScope = { Date, __print: print };
+const assertScope = { Date, __print: print };
+
+let webCrypto: object | undefined;
+
+/** A copy of an object's methods, on which later changes to the object have no effect. */
+function boundMethods(source: object | undefined): object {
+  const copy: Record<string, unknown> = {};
+  for (const name in source) {
+    const value: unknown = Reflect.get(source, name);
+    if (typeof value === 'function') copy[name] = value.bind(source);
+  }
+  return copy;
+}
+
+/** Learner code could patch the global `crypto`, and so choose a suite's random inputs. Node loads it on first use. */
+function captureWebCrypto(): object {
+  const { crypto } = globalThis as { crypto?: Crypto };
+  return { ...boundMethods(crypto), subtle: boundMethods(crypto?.subtle) };
+}
 
 /** Creates the libraries of one stage. Call it before any of that stage's learner code runs. */
 export function createLibraries(
@@ -35,6 +53,8 @@ export function createLibraries(
   requireFromNode?: (name: NodeModuleName) => unknown,
 ): Libraries {
   const { node, packages } = scripts ?? {};
+  if (node !== undefined) webCrypto ??= captureWebCrypto();
+  const nodeScope = { ...assertScope, __webCrypto: webCrypto };
   const keys = (node ?? packages) === undefined ? new Set<PropertyKey>() : globalKeys();
 
   const evaluate = (script: string, name: string, scope: Record<string, unknown>): Loaders => {

@@ -130,9 +130,9 @@ it('enforces the number of assertions that a test declares', async () => {
   expect(outcomes(report)).toEqual(['a: failed']);
 });
 
-it('explains that packages cannot be imported', async () => {
+it('explains that undeclared packages cannot be imported', async () => {
   const report = await run(`import _ from 'lodash'; export const f = _;`, `it('a', () => { code.f; });`);
-  expect(report.stages[0]?.failures[0]?.message).toMatch(/imports `lodash`.*packages are not available/);
+  expect(report.stages[0]?.failures[0]?.message).toMatch(/imports `lodash`.*not available here/);
 });
 
 it('runs tests in another order when given a seed, and gives the same verdicts', async () => {
@@ -190,17 +190,20 @@ it('runs a test file of the submission, and locates failures in it', async () =>
   expect(firstFailure(report)).toMatchObject({ location: { file: 'code.test.ts', line: 4 } });
 });
 
-it('reads the bodies of requests and responses, and has no `Buffer`, as in a browser', async () => {
-  const code = `export const fetch = async (request: Request) =>
-    Response.json({ said: await request.text(), kinds: [typeof Buffer, typeof (globalThis as any).Buffer?.poolSize] });`;
-  const suite = `it('a', async () => {
+it.each(['Buffer', "globalThis['Buf' + 'fer']"])(
+  'reads the bodies of requests and responses, and keeps Node’s pool from %s',
+  async (name) => {
+    const code = `export const fetch = async (request: Request) =>
+    Response.json({ said: await request.text(), pool: ${name}.allocUnsafe(1).buffer.byteLength });`;
+    const suite = `it('a', async () => {
     const request = new Request('http://a.test/', { method: 'POST', body: 'größe' });
     const text = await (await code.fetch(request)).text();
-    expect(JSON.parse(text)).toEqual({ said: 'größe', kinds: ['undefined', 'undefined'] });
+    expect(JSON.parse(text)).toEqual({ said: 'größe', pool: 1 });
     expect(await new Request('http://a.test/').text()).toBe('');
   });`;
-  expect(outcomes(await run(code, suite))).toEqual(['a: passed']);
-});
+    expect(outcomes(await run(code, suite))).toEqual(['a: passed']);
+  },
+);
 
 it.runIf(process.platform === 'linux')('counts buffers and WebAssembly as memory', async () => {
   const code = `const wait = () => new Promise((done) => setTimeout(done, 500));

@@ -50,7 +50,8 @@ export function isGenerated(node: AnyNode): boolean {
   if (node.type !== 'CallExpression') return false;
   const root = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;
   if (root.type !== 'Identifier') return false;
-  if (root.name === 'require') return node.arguments.every(({ type }) => type === 'Literal');
+  const [first] = node.arguments;
+  if (root.name === 'require') return first?.type === 'Literal' && typeof first.value === 'string';
   return /^(?:__loader|_interopRequire\w+)$/.test(root.name);
 }
 
