@@ -40,17 +40,17 @@ function sampleOf({ impostors, scenarios }: LoadedChallenge): ChallengeImpostor[
   });
 }
 
-async function expectSolved(
-  { challenge, scenarios, brief }: LoadedChallenge,
-  { parts, handlers }: Reference,
-): Promise<void> {
+async function expectSolved(loaded: LoadedChallenge, reference: Reference): Promise<void> {
+  const { challenge, scenarios, references, brief } = loaded;
+  const { parts, handlers } = reference;
   const verdict = await judge(challenge, scenarios, parts, pool.simulate, { handlers });
   const missed = verdict.scenarios.flatMap((scenario) => scenario.missed);
   expect([...verdict.problems, ...missed]).toEqual([]);
   expect(verdict.state).toBe('solved');
 
   // A workload can send more than its listed rates, and a learner sizes the design from the brief.
-  if (!challenge.handlers || challenge.investigation) return;
+  // The rate also depends on the design, so the brief is compared with the first reference.
+  if (!challenge.handlers || challenge.investigation || reference !== references[0]) return;
   const measured = verdict.scenarios.find(({ id }) => id === 'normal')?.result?.offered ?? 0;
   const deviation = Math.abs(measured / statedRate(challenge, brief) - 1);
   expect(deviation, `the brief's deviation from ${measured} requests per second`).toBeLessThan(0.1);

@@ -15,6 +15,7 @@ import type { LoadedImpostor } from '../../../src/loaders/katas/impostors.ts';
 import { loadKatas, type LoadedKata } from '../../../src/loaders/katas/katas.ts';
 import { languageSolution } from '../../../src/loaders/katas/languages.ts';
 import { hasPython, loadPythonKata } from '../../../src/loaders/katas/python-kata.ts';
+import { withPackages } from '../../../src/loaders/packages/package-bundle.ts';
 import { isSelected } from '../../../src/testing/selected-exercises.ts';
 
 const engine = await writeNodeEngine();
@@ -38,6 +39,7 @@ for (const loaded of await loadKatas()) {
 
   describe.concurrent(kata.slug, async () => {
     const suites = await bundleSuites(loaded);
+    const runtime = await withPackages(pool, loaded);
     const forSolution = (files: Files): GradeRequest => ({
       files,
       stages: suites,
@@ -54,12 +56,12 @@ for (const loaded of await loadKatas()) {
     });
 
     it('passes the solution', async () => {
-      expectSolved(await grade(forSolution(loaded.solution), pool), loaded);
+      expectSolved(await grade(forSolution(loaded.solution), runtime), loaded);
     });
 
     for (const impostor of loaded.impostors) {
       it(`catches ${impostor.name}`, async () => {
-        expectCaught(await grade(forImpostor(impostor), pool), impostor);
+        expectCaught(await grade(forImpostor(impostor), runtime), impostor);
       });
     }
 
