@@ -1,7 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { courseRoot, root } from '../loaders/root.ts';
+import {
+  courseRoot,
+  findPackage,
+  listedDependencies,
+  packageFolder,
+  realPath,
+  root,
+} from '../loaders/root.ts';
 import { toPosixPath } from '../domain/text.ts';
 import { included } from '../loaders/included/included.ts';
 
@@ -30,13 +37,30 @@ export const courseImports = (): Plugin => ({
         : null;
     },
   },
-  configEnvironment: (name) =>
+  configEnvironment: (name, _config, { command }) =>
     name === 'client'
       ? // The development server would pre-bundle a course's `lockstep/…` imports, and so load those modules twice.
         { optimizeDeps: { exclude: ['lockstep'] } }
       : // Astro detects these packages itself only if the course's `package.json` depends on Lockstep.
-        { resolve: { noExternal: bundled } },
+        { resolve: { noExternal: command === 'build' ? [...bundled, ...shadowedPackages()] : bundled } },
 });
+
+/**
+ * The dependencies of Lockstep and Astro of which `course` has installed another copy, such as Zod 3 for a kata. A build renders
+ * its pages from inside the course, where an import would find that copy, so these must be bundled.
+ */
+export function shadowedPackages(course = courseRoot): string[] {
+  const requested = course === root ? [] : listedDependencies(course);
+  const shadowed = new Set<string>();
+  for (const owner of [root, packageFolder('astro')]) {
+    for (const name of requested) {
+      const own = findPackage(name, owner);
+      const other = findPackage(name, course);
+      if (own && other && realPath(own) !== realPath(other)) shadowed.add(name);
+    }
+  }
+  return [...shadowed];
+}
 
 /**
  * Astro treats a path that shares no folder with the course as relative to it, unless it starts with `/@fs`. It has no

@@ -1,4 +1,4 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -47,6 +47,15 @@ export function packageFolder(name: string): string {
   const found = findPackage(name);
   if (found === undefined) throw new Error(`The package \`${name}\` is missing: run \`npm install\`.`);
   return found;
+}
+
+/** The names of the packages that the `package.json` in `folder` asks for. */
+export function listedDependencies(folder: string): string[] {
+  const path = join(folder, 'package.json');
+  if (!existsSync(path)) return [];
+  // Trimming removes a byte-order mark, which npm accepts.
+  const manifest = JSON.parse(readFileSync(path, 'utf8').trim()) as Record<string, object | undefined>;
+  return Object.keys({ ...manifest['dependencies'], ...manifest['devDependencies'] });
 }
 
 function findCourse(): string {

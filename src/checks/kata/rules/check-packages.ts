@@ -1,12 +1,10 @@
 import { isBuiltin } from 'node:module';
-import { join } from 'node:path';
 import ts from 'typescript';
 import { isDataFile } from '../../../domain/files.ts';
 import { isPackageSpecifier, packageNameOf } from '../../../domain/kata/packages.ts';
-import { readSourceFile } from '../../../loaders/files/read-source.ts';
 import { isPackagedKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
 import { packageProblems } from '../../../loaders/packages/package-problems.ts';
-import { courseRoot } from '../../../loaders/root.ts';
+import { courseRoot, listedDependencies } from '../../../loaders/root.ts';
 import type { CheckRecorder } from '../../check-results.ts';
 
 /** Checks the packages that a kata declares, if any. Returns whether its code can run. */
@@ -16,7 +14,7 @@ export async function checkPackages(
 ): Promise<boolean> {
   if (!loaded.kata.packages?.length) return true;
   if (!record('its packages load in the sandbox', await packageProblems(loaded))) return false;
-  remind('the course fixes the versions of its packages', await indirectPackages(loaded));
+  remind('the course fixes the versions of its packages', indirectPackages(loaded));
   return record('learners’ files import only declared packages', undeclaredImports(loaded));
 }
 
@@ -39,11 +37,9 @@ function undeclaredImports({ kata, starter, samples, solution }: LoadedKata): st
 }
 
 /** A package such as Zod can be installed only because Lockstep uses it. An upgrade would then change or remove it. */
-async function indirectPackages({ kata }: LoadedKata): Promise<string[]> {
+function indirectPackages({ kata }: LoadedKata): string[] {
   if (isPackagedKata(kata.slug)) return [];
-  const text = await readSourceFile(join(courseRoot, 'package.json'));
-  const { dependencies, devDependencies } = JSON.parse(text ?? '{}') as Record<string, object | undefined>;
-  const listed = Object.keys({ ...dependencies, ...devDependencies });
+  const listed = listedDependencies(courseRoot);
   const names = new Set(kata.packages?.map(packageNameOf));
   return [...names]
     .filter((name) => !listed.includes(name))
