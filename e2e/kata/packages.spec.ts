@@ -48,6 +48,7 @@ test('packages have types, and run in Submit, the stepper, Requests and a figure
   const withTypos = `${solution}z.string().maximum(limits.shortest);\n`;
   await context.clearCookies({ name: skipPrecacheCookie });
   await page.goto(kataUrl);
+  await expect(page.locator('.kata-head')).toContainText('You can import hono, hono/http-exception, zod');
   await fillEditor(page, withTypos);
   await expect(problems).toHaveCount(2);
   await expect(page.locator('.save-state')).toHaveText('Saved');

@@ -19,7 +19,7 @@ import { loadKata } from '../loaders/katas/katas.ts';
 import { notesJson, notesKata } from '../loaders/packages/package-fixture.ts';
 import { packageFolder, root } from '../loaders/root.ts';
 import { runRunner } from '../local/runner-fixture.ts';
-import { runCommand } from '../testing/command-line.ts';
+import { runCommand, runLockstep } from '../testing/command-line.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -31,8 +31,8 @@ const solved = { 'app.ts': notesKata['solution/app.ts'] };
 async function writeNotes(changes: Files = {}): Promise<string> {
   const course = tempFolderForTest();
   await symlink(join(root, 'node_modules'), join(course, 'node_modules'), 'junction');
-  await writeFiles(join(course, 'notes'), { ...notesKata, ...changes });
-  return join(course, 'notes');
+  await writeFiles(join(course, 'katas/notes'), { ...notesKata, ...changes });
+  return join(course, 'katas/notes');
 }
 
 async function problemsOf(changes: Files): Promise<string[]> {
@@ -71,6 +71,23 @@ it('is tested and type-checked in a folder that has installed nothing', async ()
     cwd: dir,
   });
   expect(out.trim()).toMatch(/^typo\.ts.*'maximum' does not exist on type 'ZodString'.*$/);
+});
+
+it('is mutated, and a change of its data outdates the result', async () => {
+  const dir = await writeNotes();
+  const course = join(dir, '../..');
+  await writeFiles(course, { 'content/course.json': '[]' });
+  const { err } = await runLockstep(['kata', 'mutate', 'notes', '--course', course]);
+  const { mutation } = await loadKata(dir);
+  expect(mutation?.killed, err).toBeGreaterThan(5);
+  const fingerprints = [mutation?.fingerprint, await fingerprint(await loadKata(dir))];
+  for (const longest of [6, 7]) {
+    for (const path of ['solution/limits.json', 'hidden/cases.json']) {
+      await writeFiles(dir, { [path]: JSON.stringify({ longest }) });
+      fingerprints.push(await fingerprint(await loadKata(dir)));
+    }
+  }
+  expect(fingerprints.map((each) => fingerprints.indexOf(each))).toEqual([0, 0, 2, 3, 4, 5]);
 });
 
 it('is graded in a class', async () => {

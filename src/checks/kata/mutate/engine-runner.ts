@@ -19,7 +19,7 @@ import { readFiles } from '../../../loaders/files/folder.ts';
 import { loadKata, type LoadedKata } from '../../../loaders/katas/katas.ts';
 import { courseRoot } from '../../../loaders/root.ts';
 import { bundleSuites } from '../../../loaders/bundles/suite-bundle.ts';
-import type { Files } from '../../../domain/files.ts';
+import { isDataFile, type Files } from '../../../domain/files.ts';
 import { createPool, type Pool } from '../../../grading/runtimes/node/pool.ts';
 import { createMutantGrader, type MutantGrader } from './mutant-grader.ts';
 import { isReviewedSurvivor } from './survivors.ts';
@@ -97,12 +97,13 @@ class EngineRunner implements TestRunner {
 }
 
 /**
- * Instrumented code reads the active mutant from a global. Every file sets it, because each stage starts with
+ * Instrumented code reads the active mutant from a global. Every source file sets it, because each stage starts with
  * fresh globals.
  */
 function withActiveMutant(files: Files, mutant: string | undefined): Files {
   const state = `globalThis.__stryker__ = ${JSON.stringify({ activeMutant: mutant })}; `;
-  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, state + text]));
+  const entries = Object.entries(files);
+  return Object.fromEntries(entries.map(([path, text]) => [path, isDataFile(path) ? text : state + text]));
 }
 
 /** Stryker counts lines and columns from 0 during a run, and from 1 in its results. */
