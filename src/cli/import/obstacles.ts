@@ -159,7 +159,7 @@ function mockProblem(node: ts.Node): string | undefined {
     )
   )
     return undefined;
-  return `\`${callee}\` is not supported. Pass the dependency to the code as an argument, or import its file with \`import * as module\` and call \`vi.spyOn(module, 'name')\`.`;
+  return `\`${callee}\` is not supported. Pass the dependency to the code as an argument, or import its file with \`import * as helpers\` and call \`vi.spyOn(helpers, 'name')\`.`;
 }
 
 const frozenNames = new Set([...builtIns(false).lockedNames, 'Date']);

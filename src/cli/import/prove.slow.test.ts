@@ -199,6 +199,16 @@ test('keeps a helper whole although it has a suite of its own', async () => {
   expect(await outcomes(kata, "export { add } from './add';")).toEqual(['passed']);
 });
 
+test('accepts the spy that it suggests in place of `vi.mock`', async () => {
+  const add = "import { carry } from './lib/carry';\nexport const add = (a, b) => a + b + carry();";
+  const { kata } = await imported({
+    'add.js': add,
+    'lib/carry.js': 'export const carry = () => 1;',
+    'add.test.js': `import * as helpers from './lib/carry';\nvi.spyOn(helpers, 'carry').mockReturnValue(0);\n${suite}`,
+  });
+  expect(await outcomes(kata, add.replace('lib/', ''))).toEqual(['passed']);
+});
+
 test('a draft passes its check despite loose types, real timers and tests that depend on their order', async () => {
   const { kata } = await imported({
     'counter.ts': 'export class Counter { constructor(private count) {} next() { return ++this.count; } }',

@@ -135,7 +135,10 @@ function codeNotes({ code }: Exercise): Finding[] {
   if (paths.some(isJavaScript))
     notes.push({ message: 'JavaScript files became `.ts` files that start with `// @ts-nocheck`.' });
   if (new Set(paths.map((path) => dirname(path))).size > 1)
-    notes.push({ message: 'The learner’s files were moved into one folder, and their imports adjusted.' });
+    notes.push({
+      message:
+        'The learner’s files were moved into one folder, and their imports adjusted. Have students start from the kata’s starter, not from the old layout.',
+    });
   for (const each of code.filter(({ role }) => role === 'task')) {
     if (each.starter === undefined)
       notes.push({

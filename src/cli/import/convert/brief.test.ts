@@ -18,6 +18,7 @@ test.each([
 
 test.each([
   ['Edit [`add.js`](./add.js). ![A sum](sum.png)', 'Edit `add.js`. A sum', '`sum.png`, `./add.js`'],
+  ['See [add(a[, b])](#add).', 'See add(a[, b]).', '`#add`'],
   ['<Video url="a" />\n\nAdd.', 'Add.', '`<Video>`'],
   [
     'Add.\n\n## Solutions\n\n### First\n\n`a + b`\n\n## Tests\n\nRun.',

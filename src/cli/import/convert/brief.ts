@@ -75,7 +75,8 @@ function withoutLocalLinks(prose: string, removed: Set<string>): string {
   };
   return prose
     .replace(/!\[([^\]]*)\][([]([^)\]\s]*)[^)\]]*[)\]]/g, keepText)
-    .replace(/\[([^[\]]*)\]\((?!<?(?:https?|mailto):)([^)]*)\)/g, keepText)
+    .replace(/!\[(([^\]]*))\]/g, keepText)
+    .replace(/\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!<?(?:https?|mailto):)([^)]*)\)/g, keepText)
     .replace(/^( *)\[[^\]^]+\]: *(?!<?(?:https?|mailto):)(\S+).*/gm, keepText);
 }
 
@@ -84,7 +85,7 @@ const escapeProse = (prose: string): string =>
   prose
     .replace(/(?<=\]\(|\]: )<(https?:[^>\s]+)>/g, '$1')
     .replace(/<(https?:[^>\s]+)>/g, '[$1]($1)')
-    .replace(/(?<!\\)[<{]/g, '\\$&')
+    .replace(/(?<=(?<!\\)(?:\\\\)*)[<{]/g, '\\$&')
     .replace(/^(?=(?:import|export)\s)/gm, ' ')
     .replace(/^(\w.*)\n(?:={3,}|-{3,})$/gm, '### $1')
     .replace(/^##? /gm, '### ');
