@@ -5,6 +5,7 @@ import { format, resolveConfig } from 'prettier';
 import type { Files } from '../../domain/files.ts';
 import type { Limits, Stage } from '../../domain/kata/kata.ts';
 import { shorten, titleOf } from '../scaffold.ts';
+import { rewriteImports } from './convert/imports.ts';
 import type { ConvertedSuite, KataFiles } from './convert/kata-files.ts';
 import { commentOutTests, type TestSite } from './convert/test-sites.ts';
 import { plainStem, slugOf } from './layout/names.ts';
@@ -71,9 +72,16 @@ function filesOf(draft: Draft): Files {
     'brief.mdx': [draft.brief || 'Read the starter, and make the tests pass.', ...stageTexts].join('\n\n'),
     ...inFolder('starter', draft.starter),
     ...inFolder('solution', draft.solution),
-    ...inFolder('hidden', { ...draft.support, ...Object.fromEntries(hidden) }),
+    ...inFolder('hidden', importingCopies({ ...draft.support, ...Object.fromEntries(hidden) }, draft)),
     ...inFolder('samples', draft.samples),
   };
+}
+
+function importingCopies(hidden: Files, { copies }: Draft): Files {
+  const rewrite = (text: string): string => rewriteImports(text, (specifier) => copies.get(specifier));
+  return Object.fromEntries(
+    Object.entries(hidden).map(([path, text]) => [path, path.endsWith('.ts') ? rewrite(text) : text]),
+  );
 }
 
 function stagesOf(suites: readonly ConvertedSuite[], title: string): Stage[] {

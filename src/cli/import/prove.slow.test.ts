@@ -209,6 +209,30 @@ test('accepts the spy that it suggests in place of `vi.mock`', async () => {
   expect(await outcomes(kata, add.replace('lib/', ''))).toEqual(['passed']);
 });
 
+test.each([
+  ['numbers.json', 'numbers.json', ''],
+  ['numbers.js', 'numbers.ts', 'export default '],
+])('editing %s does not change the cases of the suite', async (path, name, prefix) => {
+  const { kata } = await imported({
+    [path]: `${prefix}[1, 2]`,
+    'add.js': `import './${path}';\n${solved}`,
+    'add.test.js': `import { add } from './add';\nimport numbers from './${path}';\nit.each(numbers)('%i', (n) => expect(add(n, n)).toBe(2 * n));`,
+  });
+  const edited = { ...kata, starter: { ...kata.starter, [name]: `${prefix}[1]` } };
+  expect(await outcomes(edited, 'export const add = () => 2;')).toEqual(['passed', 'failed']);
+  expect(Object.keys(kata.samples)).toEqual(['add.test.ts']);
+});
+
+test('lets the suite and the code share state, with a warning', async () => {
+  const { notes } = await imported({
+    'rows.js': 'export const rows = [];',
+    'add.js': "import { rows } from './rows';\nexport const add = (row) => rows.push(row);",
+    'add.test.js':
+      "import { add } from './add';\nimport { rows } from './rows';\nit('stores', () => { add(1); expect(rows).toEqual([1]); });",
+  });
+  expect(notes).toContain('`rows.js`: Learners can edit this file');
+});
+
 test('a draft passes its check despite loose types, real timers and tests that depend on their order', async () => {
   const { kata } = await imported({
     'counter.ts': 'export class Counter { constructor(private count) {} next() { return ++this.count; } }',

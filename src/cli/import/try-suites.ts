@@ -16,6 +16,8 @@ import { isJavaScript } from './layout/names.ts';
 import { readTestSettings, wantedVersion } from './layout/project.ts';
 import {
   chosenVersions,
+  isData,
+  sharedHelpers,
   readExercise,
   type Exercise,
   type KnownFiles,
@@ -47,7 +49,11 @@ const maxTestMs = 60_000;
 const usualSuiteMs = 30_000;
 
 /** Writes only to a temporary folder. */
-export async function trySuites(suites: readonly string[], context: ImportContext): Promise<Attempt> {
+export async function trySuites(
+  suites: readonly string[],
+  context: ImportContext,
+  copiesData = true,
+): Promise<Attempt> {
   const { target, destination, blurb } = context;
   const exercise = readExercise(suites, context);
   const entry = exercise.suites[0]?.tasks[0];
@@ -65,7 +71,9 @@ export async function trySuites(suites: readonly string[], context: ImportContex
   const attempt = { exercise, instructions, packages, obstacles, notes, tests: 0 };
   if (obstacles.length > 0) return attempt;
 
-  const files = toKataFiles(exercise);
+  const shared = sharedHelpers(exercise);
+  const copied = copiesData ? shared.filter(isData) : [];
+  const files = toKataFiles(exercise, copied);
   const brief = toBrief(instructions.map((file) => readSource(file).text).join('\n'));
   const configured = exercise.suites.flatMap(({ path, setupFiles }) => [path, ...setupFiles]);
   const testMs = Math.min(Math.max(...configured.map((path) => readTestSettings(path).testMs)), maxTestMs);
@@ -85,9 +93,14 @@ export async function trySuites(suites: readonly string[], context: ImportContex
   };
   const staging = await mkdtemp(join(tmpdir(), 'lockstep-import-'));
   const proof = await prove(draft, join(staging, slug)).finally(() => rm(staging, { recursive: true }));
+  // The data may be state that the suites and the code must share.
+  if (proof.obstacles.length > 0 && copied.length > 0) return trySuites(suites, context, false);
   if (proof.obstacles.length > 0) return { ...attempt, obstacles: proof.obstacles };
   const briefNotes = brief.notes.map((message) => ({ file: instructions[0], message }));
   notes.push(...codeNotes(exercise), ...files.notes, ...suiteNotes(draft), ...proof.notes, ...briefNotes);
+  const warning =
+    'Learners can edit this file, and the tests import it. Move any cases or expected values from it into the tests.';
+  for (const file of shared) if (!copied.includes(file)) notes.push({ file: file.path, message: warning });
   return { ...attempt, tests: proof.tests, draft };
 }
 

@@ -29,6 +29,8 @@ export interface KataFiles {
   suites: ConvertedSuite[];
   /** The rest of `hidden/`. */
   support: Files;
+  /** For the specifier of a learner's file, that of the copy which `hidden/` imports instead. */
+  copies: ReadonlyMap<string, string>;
   starter: Files;
   solution: Files;
   /** A submission whose functions do nothing. */
@@ -39,7 +41,8 @@ export interface KataFiles {
 /** The name of each file in the kata. Support files are known by their paths. */
 type Names = Map<CodeFile | Suite | string, string>;
 
-export function toKataFiles(exercise: Exercise): KataFiles {
+/** The suites get their own copy of each file in `copied`, so that a learner's edits do not change their cases. */
+export function toKataFiles(exercise: Exercise, copied: readonly CodeFile[]): KataFiles {
   const names = chooseNames(exercise);
   const notes: Finding[] = [];
   const read = (path: string): string => withNewImports(path, exercise, names);
@@ -52,6 +55,18 @@ export function toKataFiles(exercise: Exercise): KataFiles {
   const support: Record<string, string> = {};
   for (const path of exercise.support)
     support[names.get(path) ?? ''] = isJson(path) ? read(path) : convert(path, read(path));
+  const copies = new Map<string, string>();
+  for (const file of copied) {
+    const name = names.get(file) ?? '';
+    // No other name has a second dot, except that of a suite.
+    const copy = name.replace('.', '.original.');
+    copies.set(specifierOf(name), specifierOf(copy));
+    support[copy] = workspaces.solution[name] ?? '';
+    notes.push({
+      file: file.path,
+      message: 'The suites have their own copy of it, which learners cannot edit.',
+    });
+  }
   const suites = exercise.suites.map((source) => {
     const { path, tasks } = source;
     const name = names.get(source) ?? '';
@@ -67,7 +82,7 @@ export function toKataFiles(exercise: Exercise): KataFiles {
       entry: names.get(tasks[0] ?? '') ?? '',
     };
   });
-  return { suites, support, ...workspaces, notes };
+  return { suites, support, copies, ...workspaces, notes };
 }
 
 export const snapshotFileOf = (suite: string): string | undefined =>

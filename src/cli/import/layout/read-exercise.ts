@@ -108,14 +108,29 @@ export function readExercise(paths: readonly string[], known: KnownFiles): Exerc
   return exercise;
 }
 
+export function isData({ path }: CodeFile): boolean {
+  const { tree, imports } = readSource(path);
+  return imports.length === 0 && !hasFunctions(tree);
+}
+
+/** The helpers from which the suites import values, although learners can edit them. */
+export function sharedHelpers(exercise: Exercise): CodeFile[] {
+  const testSide = [...exercise.suites.map(({ path }) => path), ...exercise.support];
+  const imported = testSide.flatMap(importedFiles);
+  return exercise.code.filter(
+    ({ role, all }) => role === 'helper' && all.some((path) => imported.includes(path)),
+  );
+}
+
 /** Moves the data and the assertions that only the suites import to the suites, where learners cannot edit them. */
 function hideExpectations(exercise: Exercise, known: KnownFiles): void {
   const usedByCode = importsOf(exercise, exercise.code.flatMap(chosenVersions));
   const hidden = exercise.code.filter((file) => {
     if (file.role !== 'helper' || usedByCode.includes(file) || isNamedHelper(file.path, known)) return false;
-    const { tree, imports } = readSource(file.path);
-    const isData = imports.length === 0 && !hasFunctions(tree);
-    return isData || imports.some(({ specifier = '' }) => /^(?:node:)?assert\b|^chai$/.test(specifier));
+    return (
+      isData(file) ||
+      readSource(file.path).imports.some(({ specifier = '' }) => /^(?:node:)?assert\b|^chai$/.test(specifier))
+    );
   });
   exercise.code = exercise.code.filter((file) => !hidden.includes(file));
   exercise.support.push(...hidden.map(({ path }) => path));
