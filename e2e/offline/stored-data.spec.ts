@@ -61,7 +61,9 @@ async function expectWork(page: Page, expected: ReturnType<typeof expectedStateO
   }
   for (const [path, lines] of Object.entries(expected.texts ?? {})) {
     await page.goto(`/${path}/`);
-    for (const line of lines) await expect(page.locator('main')).toContainText(line);
+    // Monaco draws spaces as non-breaking ones.
+    const patterns = lines.map((line) => new RegExp(line.replaceAll(' ', '\\s+')));
+    for (const pattern of patterns) await expect(page.locator('main')).toContainText(pattern);
   }
   await page.goto('/progress/');
   for (const lesson of withCurrentLessons({ lessons: expected.lessonsRead }, await readLessons()).lessons)

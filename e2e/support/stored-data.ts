@@ -4,7 +4,15 @@ import { expect, type Page } from '@playwright/test';
 import { databaseName } from '../../src/browser/storage/storage-names.ts';
 
 /** The releases whose stored data and exports are in `stored/`. */
-export const releases = ['939ed66', 'adc4c62', '96baf5d', '7fdbb7b', '44061b4', 'd75acf4d'] as const;
+export const releases = [
+  '939ed66',
+  'adc4c62',
+  '96baf5d',
+  '7fdbb7b',
+  '44061b4',
+  'd75acf4d',
+  '26da1cc5',
+] as const;
 
 /** The folders of `stored/`: a learner of each release, and one who has also taken a mock interview. */
 export const storedProfiles = [...releases, '44061b4-interview'] as const;
@@ -42,7 +50,7 @@ interface ExpectedState {
   cardsRated?: string[];
   designs?: string[];
   challenges?: { slug: string; component: string }[];
-  /** By the path of a page, what its editor showed. */
+  /** By the path of a page, regular expressions for what it showed. */
   texts?: Record<string, string[]>;
   handInName?: string;
   theme?: string;
