@@ -43,6 +43,11 @@ const remedies: [RegExp, string][] = [
     /still (?:waiting|running)/,
     'If a test needs more time, pass a limit as its last argument, or use `vi.useFakeTimers()`.',
   ],
+  [/\bvi\.\w+ is not a function/, 'Vitest lacks that method of Jest. Use another, or skip the test.'],
+  [
+    /frozen/,
+    'A kata cannot change the built-ins. If only a test does so, mark it with `.skip`, and it will be left out.',
+  ],
   [/skipped$/, 'Every test of a stage must run. Remove the test, or the condition that skips it.'],
 ];
 

@@ -327,3 +327,24 @@ describe('refuses an exercise', () => {
     expect(obstacles).toEqual(expected.map((pattern): unknown => expect.stringMatching(pattern)));
   });
 });
+
+test('converts the methods that Jest has under another name', async () => {
+  const timers = 'jest.useFakeTimers(); const start = jest.now(); jest.runTimersToTime(5);';
+  const waits = `test('waits', () => { ${timers} expect(add(start, 5)).toBe(jest.now()); });`;
+  const { kata } = await imported({ 'add.js': solved, 'test.js': suite + waits });
+  expect(await outcomes(kata, solved)).toEqual(['passed', 'passed']);
+});
+
+test.each([
+  ['jest.isEnvironmentTornDown()', 'Vitest lacks that method'],
+  ["Object.defineProperty(Object.prototype, 'x', {})", 'cannot change the built-ins'],
+])('does not blame the solution for `%s`, and imports once that test is skipped', async (code, remedy) => {
+  const filesWith = (test: string) => ({
+    'add.js': solved,
+    'test.js': `${suite}${test}('other', () => { ${code}; });`,
+  });
+  const [obstacle] = await refused(filesWith('test'));
+  expect(obstacle).toContain(remedy);
+  expect(obstacle).not.toContain('--solution');
+  expect((await imported(filesWith('test.skip'))).notes).toContain('was left out');
+});

@@ -160,7 +160,7 @@ async function proveUnsolved(
   else if (free.length > 0)
     notes.push({
       file,
-      message: `Empty functions pass ${plural(free.length, 'test')}, which would earn points with \`grade --partial\`: ${listTitles(free.map(titleOf))}.`,
+      message: `Empty functions pass ${plural(free.length, 'test')}, which would earn points with partial credit: ${listTitles(free.map(titleOf))}.`,
     });
   if (obstacles.length > 0 || suite !== draft.suites[0]) return;
   draft.samples = await chooseSample(draft, suite, kata, [empty, starter]);

@@ -142,6 +142,13 @@ function enabledCallee(node: ts.Expression): string {
   return enabledCallee(node.expression) + (isSwitch ? '' : `.${member}`);
 }
 
+/** Jest's methods that have another name in Vitest. */
+const renamedMethods = new Map([
+  ['jest.runTimersToTime', 'vi.advanceTimersByTime'],
+  ['jest.resetModuleRegistry', 'vi.resetModules'],
+  ['jest.now', 'Date.now'],
+]);
+
 function replaceJestObject(tree: ts.SourceFile): TextEdit[] {
   const uses = descendants(tree).filter((node) => isReference(node) && node.text === 'jest');
   return uses.map((node) => {
@@ -150,7 +157,8 @@ function replaceJestObject(tree: ts.SourceFile): TextEdit[] {
     // The time limit moves to `kata.json`.
     if (node.parent.getText() === 'jest.setTimeout') return replace(call, 'undefined');
     if (/^jest\.useFakeTimers\(['"]/.test(call.getText())) return replace(call, 'vi.useFakeTimers()');
-    return replace(node, 'vi');
+    const renamed = renamedMethods.get(node.parent.getText());
+    return renamed ? replace(node.parent, renamed) : replace(node, 'vi');
   });
 }
 
