@@ -1,8 +1,10 @@
-// The slow tests that every `.ci/run` includes: upgrades, equal verdicts and points, assignments and hostile submissions.
+// The slow tests that every `.ci/run` includes: upgrades, equal verdicts and points, assignments, imports and
+// hostile submissions.
 
 export const guaranteeSpecs: string[] = [
   'e2e/grading/equal-verdicts.spec.ts',
   'e2e/grading/hostile.spec.ts',
+  'e2e/grading/imports.spec.ts',
   'e2e/grading/webcontainer.spec.ts',
   'e2e/kata/assignment.spec.ts',
   'e2e/offline/deployment.spec.ts',
@@ -17,6 +19,8 @@ export const guaranteeTests: string[] = [
   'src/classroom/grade.slow.test.ts',
   'src/classroom/term.slow.test.ts',
   'src/cli/folder-commands.slow.test.ts',
+  'src/cli/import/prove.slow.test.ts',
+  'src/cli/packages.slow.test.ts',
   'src/cli/python-folder.slow.test.ts',
   'src/grading/runtimes/node/runtime.slow.test.ts',
   'src/testing/same-points.slow.test.ts',
