@@ -9,7 +9,7 @@ afterEach(() => {
 
 function load(source: string) {
   const onError = vi.fn();
-  const realm = sharedRealm(['process'], onError);
+  const realm = sharedRealm(['fetch'], onError);
   const exports: { found?: unknown; run?: () => void } = {};
   realm.harden(false);
   realm.compile(source, 'code.ts', ['exports'])(exports);
@@ -18,7 +18,7 @@ function load(source: string) {
 
 it('hides only the given globals from a file', () => {
   const { exports } = load(
-    "exports.found = [typeof process, typeof globalThis.process, 'process' in globalThis, globalThis.Map];",
+    "exports.found = [typeof fetch, typeof globalThis.fetch, 'fetch' in globalThis, globalThis.Map];",
   );
   expect(exports.found).toEqual(['undefined', 'undefined', false, Map]);
 });
