@@ -27,7 +27,9 @@ test('the textbook cache passes three stages, with its edge failures folded, and
   await expect(eviction).toContainText(/\d+ core tests passed/);
   await eviction.getByText(/Optional: \d edge cases to try/).click();
   await expect(eviction.locator('.result-group')).toHaveCount(4);
-  await expect(eviction.locator('.result-group').first()).toHaveText('Reject an invalid capacity0 of 2 passed');
+  await expect(eviction.locator('.result-group').first()).toHaveText(
+    'Reject an invalid capacity0 of 2 passed',
+  );
   await eviction.getByText('Report evictions to onEvict').click();
   await expect(eviction.locator('.failure').first()).toBeVisible();
   await expect(page.locator('.failure-line').first()).toBeVisible();

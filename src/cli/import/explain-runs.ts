@@ -17,6 +17,11 @@ export function listTitles(titles: readonly string[]): string {
   return quoteAll(titles.slice(0, maxListed)) + (more > 0 ? ` and ${String(more)} more` : '');
 }
 
+const declareNames =
+  'Declare or import each name: a kata runs in strict mode, where an assignment does not create a variable.';
+const allowMoreTime =
+  'If a test needs more time, pass a limit as its last argument, or use `vi.useFakeTimers()`.';
+
 /** Remedies by the message of a failure, for what differs between the sandbox and Node. The first that fits applies. */
 const remedies: [RegExp, string][] = [
   [
@@ -31,18 +36,12 @@ const remedies: [RegExp, string][] = [
     /\bfetch`? is not/,
     'A kata has no network. Pass a `fetch` function to the code, or replace the global one with `vi.stubGlobal`.',
   ],
-  [
-    /is not defined/,
-    'Declare or import each name: a kata runs in strict mode, where an assignment does not create a variable.',
-  ],
+  [/is not defined/, declareNames],
   [
     /Invalid Chai property/,
     'Vitest lacks that matcher. Use another, or add it with `expect.extend` in a file that you name with `--setup`.',
   ],
-  [
-    /still (?:waiting|running)/,
-    'If a test needs more time, pass a limit as its last argument, or use `vi.useFakeTimers()`.',
-  ],
+  [/still (?:waiting|running)/, allowMoreTime],
   [/\bvi\.\w+ is not a function/, 'Vitest lacks that method of Jest. Use another, or skip the test.'],
   [
     /frozen/,
@@ -72,7 +71,9 @@ export function explainFailedSolution({ source }: ConvertedSuite, report: Report
   const advice = new Set(
     [...byReason.keys()].flatMap((reason) => remedies.find(([pattern]) => pattern.test(reason))?.[1] ?? []),
   );
-  const mayBeUnsolved = advice.size === 0 && source.tasks.every(({ starter }) => starter === undefined);
+  // A starter may also lack a declaration, or never call back.
+  const failsLikeStarter = [...advice].every((remedy) => remedy === declareNames || remedy === allowMoreTime);
+  const mayBeUnsolved = failsLikeStarter && source.tasks.every(({ starter }) => starter === undefined);
   if (mayBeUnsolved)
     advice.add(
       'Only one version of the code was found. If that is the starter, name the solved one with `--solution`.',

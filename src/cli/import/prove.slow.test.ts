@@ -348,3 +348,9 @@ test.each([
   expect(obstacle).not.toContain('--solution');
   expect((await imported(filesWith('test.skip'))).notes).toContain('was left out');
 });
+
+test('asks for the solution if the only version never calls back', async () => {
+  const waits = "import { add } from './add';\ntest('calls back', (done) => { add(1, done); }, 200);";
+  const [obstacle] = await refused({ 'add.js': stub, 'test.js': waits });
+  expect(obstacle).toContain('name the solved one with `--solution`');
+});
