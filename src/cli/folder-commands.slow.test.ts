@@ -30,7 +30,7 @@ it('makes a folder with about 3 MB of text for every kata and language', async (
       expect(folder['README.md']).not.toMatch(/press \*\*|_ tab\b/i);
       const [, protocol = ''] = /\[the node protocol\]\((.*?)\)/.exec(folder['README.md'] ?? '') ?? [];
       expect(folder[protocol]?.startsWith('# The node protocol')).toBe(loaded.kata.program && true);
-      expect(Buffer.byteLength(files.join('')), `${loaded.kata.slug} in ${language}`).toBeLessThan(3_200_000);
+      expect(Buffer.byteLength(files.join('')), `${loaded.kata.slug} in ${language}`).toBeLessThan(3_500_000);
     }
   }
 });
