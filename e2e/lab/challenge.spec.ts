@@ -255,7 +255,7 @@ test.describe('when the simulator cannot be downloaded', () => {
     await expect(testList(page)).toContainText('Running the test again');
 
     await page.route('**/run-worker*', (route) => route.abort());
-    await page.reload();
+    await openEditor(page, address);
     await showTab(page, 'Results');
     await expect(testList(page)).toContainText('The demand on each component could not be loaded yet.');
     await page.unrouteAll();
