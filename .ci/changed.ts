@@ -77,7 +77,7 @@ export function planFor(files: readonly string[], importers: Importers, isWhole 
     ...exerciseChecks(files, isWhole),
     ...part('browser', 'playwright test', matching(files, 'e2e/**/*.spec.ts')),
     ...(affected.has(kataEngine) ? [solutions] : []),
-    ...(isWhole ? wholeParts([...affected]) : []),
+    ...(isWhole ? projectWideChecks([...affected]) : []),
   ];
   const sources = matching(files, '{src,content/widgets}/**/*.{ts,py}');
   const untested = sources.filter(
@@ -112,7 +112,7 @@ const triggers: [Part, RegExp][] = [
   ],
 ];
 
-function wholeParts(affected: readonly string[]): Part[] {
+function projectWideChecks(affected: readonly string[]): Part[] {
   const triggered = triggers.filter(([, pattern]) => affected.some((file) => pattern.test(file)));
   return triggered.map(([each]) => each);
 }

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toPosixPath } from '../src/domain/text.ts';
 import { writeFiles } from '../src/loaders/katas/kata-fixture.ts';
 import { tempFolderForTest } from '../src/testing/temp-folder.ts';
-import { duePart, engineChecks, engineFiles, engineRecordFile } from './engines.ts';
+import { pendingCheck, engineChecks, engineFiles, engineRecordFile } from './engines.ts';
 import type { Part } from './part.ts';
 import { findImporters } from './reaching-tests.ts';
 import { runParts } from './run-parts.ts';
@@ -19,7 +19,10 @@ describe('the record', () => {
 
   function due(command = 'exit 0') {
     const part = { name: 'example-engine', commands: [command] };
-    return duePart({ part, exercises: 'katas', sources: ['src/engine/**'] }, repositoryAt(root, '**/*.*'));
+    return pendingCheck(
+      { part, exercises: 'katas', sources: ['src/engine/**'] },
+      repositoryAt(root, '**/*.*'),
+    );
   }
 
   const dueSlugs = () => due()?.env?.['LOCKSTEP_EXERCISES'];

@@ -96,7 +96,7 @@ function writeRecord(root: string, name: string, inputs: CheckedInputs): void {
  * A check's part, for every exercise if the engine differs from the record, and otherwise for the exercises that do.
  * It updates the record if it passes. Undefined if nothing differs.
  */
-export function duePart(check: EngineCheck, repository: Repository): Part | undefined {
+export function pendingCheck(check: EngineCheck, repository: Repository): Part | undefined {
   const { name } = check.part;
   const inputs = currentInputs(check, repository);
   const recorded = readRecord(repository.root)[name];

@@ -2,7 +2,7 @@
 // or `changed [--all] [path…]`.
 import { changedFiles, filesIn, planFor, readImporters } from './changed.ts';
 import { hashFiles } from '../src/loaders/files/source-version.ts';
-import { duePart, engineChecks, engineRecordFile } from './engines.ts';
+import { pendingCheck, engineChecks, engineRecordFile } from './engines.ts';
 import { exercises, groups, parts } from './parts.ts';
 import { openProgress } from './progress.ts';
 import { runAlone, runParts } from './run-parts.ts';
@@ -11,10 +11,10 @@ import { parseShard, shardOf, withArguments, type Part } from './part.ts';
 const [name = 'basic', ...args] = process.argv.slice(2);
 
 /** The checks of the engines and exercises that differ from the record. */
-function dueEngineChecks(): Part[] {
+function pendingEngineChecks(): Part[] {
   const repository = { root: '.', files: filesIn('.'), importers: readImporters() };
   return engineChecks.flatMap((check) => {
-    const part = duePart(check, repository);
+    const part = pendingCheck(check, repository);
     if (!part) console.log(`${check.part.name}: not run, because its files match ${engineRecordFile}`);
     return part ?? [];
   });
@@ -26,7 +26,7 @@ async function runChanged(): Promise<boolean> {
   if (files.length === 0)
     throw new Error('No file has changed since the last commit. Name the files or folders to check.');
   const plan = planFor(files, readImporters(), isWhole);
-  const hasPassed = await runParts(isWhole ? [...plan.parts, ...dueEngineChecks()] : plan.parts);
+  const hasPassed = await runParts(isWhole ? [...plan.parts, ...pendingEngineChecks()] : plan.parts);
   if (isWhole) return hasPassed;
   console.log('\nThese were the nearest checks. Before you commit, run `npm run verify`.');
   if (plan.untested.length === 0) return hasPassed;
@@ -52,7 +52,7 @@ function describeInputs(): string {
 
 function run(): Promise<boolean> {
   if (name === 'changed') return runChanged();
-  if (name === 'engines') return runParts(dueEngineChecks());
+  if (name === 'engines') return runParts(pendingEngineChecks());
   const known = [...parts, exercises];
   const part = known.find((each) => each.name === name);
   if (part) {
@@ -65,7 +65,7 @@ function run(): Promise<boolean> {
     throw new Error(`There is no part \`${name}\`. The parts are ${names.join(', ')}.`);
   }
   if (args.length > 0) throw new Error('Only a part takes arguments, as in `npm test unit <file>`.');
-  if (name === 'ci') return runParts([...group, ...dueEngineChecks()]);
+  if (name === 'ci') return runParts([...group, ...pendingEngineChecks()]);
   if (name !== 'all') return runParts(group);
   return runParts(group, openProgress('.cache/test-all.json', describeInputs));
 }

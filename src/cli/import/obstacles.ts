@@ -10,7 +10,7 @@ import { packageProblem } from '../../loaders/packages/package-problems.ts';
 import { courseRoot, findPackage } from '../../loaders/root.ts';
 import { isTestFramework, isTypeTester, type ImportSite } from './convert/imports.ts';
 import type { Finding } from './finding.ts';
-import { isJavaScript, isJson } from './layout/names.ts';
+import { isJson } from './layout/names.ts';
 import { wantedVersion } from './layout/project.ts';
 import { codeFileAt, type Exercise } from './layout/read-exercise.ts';
 import { isFile, readSource } from './layout/sources.ts';
@@ -120,13 +120,6 @@ function syntaxObstacles(file: string, original: string): Finding[] {
   const text = original.replace(/import\.meta\.vitest|await import\(.vitest.\)/g, 'vitest');
   const compiled = compileFiles({ 'source.ts': text });
   if (!('failure' in compiled)) return [];
-  if (isJavaScript(file) && /@flow\b/.test(text))
-    return [
-      {
-        message:
-          'Flow’s types are not supported. Remove them with `flow-remove-types`, or convert the file to TypeScript.',
-      },
-    ];
   const unsupported = findUnsupportedSyntax(text);
   const forTests = (message: string): string =>
     message.startsWith('Top-level') && readSource(file).hasTests
