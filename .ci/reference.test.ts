@@ -52,7 +52,7 @@ export const sleep = wait;`;
   await writeFile(module, source);
   expect(readApi(dir, [module]).map(({ markdown }) => markdown)).toEqual([
     '### `wait`\n\n```ts\nfunction wait(options: Options): void\n```\n\nWaits.',
-    '### `Options`\n\n- `delay?: number`\\\n  In ms.\n\nNot exported.',
+    '### `Options`\n\n- `delay?: number`\\\n  In ms.\n\nThis type cannot be imported.',
   ]);
 });
 

@@ -33,7 +33,7 @@ export function readApi(root: string, modules: readonly string[]): ApiEntry[] {
     const [declaration] = symbol.declarations ?? [];
     if (!declaration || declaration.getSourceFile().isDeclarationFile) continue;
     for (const mentioned of typesMentionedIn(declaration, checker)) symbols.add(mentioned);
-    const note = exported.includes(symbol) ? undefined : 'Not exported.';
+    const note = exported.includes(symbol) ? undefined : 'This type cannot be imported.';
     const heading = `### ${code(symbol.name)}`;
     entries.push({
       name: symbol.name,
