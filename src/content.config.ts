@@ -18,10 +18,13 @@ const freshInBuild = (loader: Loader): Loader => ({
 
 const lessons = defineCollection({ loader: freshInBuild(lessonLoader()), schema: lessonSchema });
 
-/** Plain Markdown, so that it is also readable in the repository. */
+/**
+ * Plain Markdown, so that it is also readable in the repository. Without `deferRender`, the dev server would highlight
+ * every page before it starts.
+ */
 const guide = defineCollection({
   loader: existsSync(guideDir)
-    ? freshInBuild(glob({ base: pathToFileURL(guideDir), pattern: '*.md' }))
+    ? freshInBuild(glob({ base: pathToFileURL(guideDir), pattern: '*.md', deferRender: true }))
     : () => [],
 });
 
