@@ -1,7 +1,7 @@
 import type { Files } from '../../domain/files.ts';
 import type { RuntimeName, Limits } from '../../domain/kata/kata.ts';
 import type { HttpRequest, HttpResponse } from '../../domain/http.ts';
-import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
+import type { ConsoleLine, Failure } from '../../domain/report.ts';
 import type { Exit, Job, JobScripts, PythonJob } from './runtime.ts';
 
 /** The engine's input for running a learner's server. Plain data, sent through `postMessage` or a pipe. */
@@ -50,7 +50,7 @@ export interface RequestOutcome {
  */
 export type ServeEvent =
   | { type: 'listening'; port?: number }
-  | { type: 'ready'; handler?: SourceLocation }
+  | { type: 'ready' }
   | { type: 'unready'; failure: Failure }
   | { type: 'console'; line: ConsoleLine }
   | ({ type: 'answered'; id: number } & RequestOutcome)

@@ -1,5 +1,5 @@
 import type { HttpRequest } from '../../domain/http.ts';
-import type { ConsoleLine, Failure, SourceLocation } from '../../domain/report.ts';
+import type { ConsoleLine, Failure } from '../../domain/report.ts';
 import { setSuspendAwareTimeout } from './suspend-aware-timer.ts';
 import { compileFiles } from '../compile/compile.ts';
 import { withSourceColumn } from '../compile/source-column.ts';
@@ -76,7 +76,6 @@ class SupervisedServer {
   readonly #pending = new Map<number, PendingRequest>();
   #post: (message: ServeMessage) => void = () => undefined;
   #baseUrl = '';
-  #handler: SourceLocation | undefined;
   #isReady = false;
   #endFailure: Failure | undefined;
   #lines: ConsoleLine[] = [];
@@ -151,7 +150,7 @@ class SupervisedServer {
       case 'listening':
         return void this.#open(event.port);
       case 'ready':
-        return this.#becomeReady(event.handler);
+        return this.#becomeReady();
       case 'unready':
         return this.finish(event.failure);
       case 'console':
@@ -173,9 +172,8 @@ class SupervisedServer {
     }
   }
 
-  #becomeReady(handler: SourceLocation | undefined): void {
+  #becomeReady(): void {
     this.#isReady = true;
-    this.#handler = handler;
     this.#notify({ type: 'ready', baseUrl: this.#baseUrl });
     for (const pending of this.#pending.values()) {
       pending.since = performance.now();
@@ -195,7 +193,7 @@ class SupervisedServer {
 
   #timeHandler(): () => void {
     const { testMs } = this.#options.limits;
-    return setSuspendAwareTimeout(() => this.finish(loopFailure(testMs, this.#handler)), testMs + graceMs);
+    return setSuspendAwareTimeout(() => this.finish(loopFailure(testMs)), testMs + graceMs);
   }
 
   /** A play may compute as much as a test, so it too gets longer on a slow or busy machine. */
@@ -218,11 +216,10 @@ class SupervisedServer {
 const stateLostNote =
   'The server was stopped, and its in-memory state is lost. The next request starts a new server.';
 
-const loopFailure = (ms: number, location: SourceLocation | undefined): Failure => ({
+const loopFailure = (ms: number): Failure => ({
   kind: 'timeout',
   message: `The handler was still running after ${String(ms)} ms and blocked the event loop. ${stateLostNote}`,
   why: 'The usual cause is an infinite loop.',
-  ...(location && { location }),
 });
 
 const crashFailure = (reason: string): Failure => ({

@@ -1,6 +1,6 @@
 import * as kit from 'lockstep/kit';
 import { processError } from 'vitest/internal/browser';
-import type { Failure, SourceLocation } from '../../../domain/report.ts';
+import type { Failure } from '../../../domain/report.ts';
 import type { ServeEvent, ServeJob } from '../../core/serve-protocol.ts';
 import { setSuspendAwareTimeout } from '../../core/suspend-aware-timer.ts';
 import type { Timers } from '../../core/suspend-aware-timer.ts';
@@ -14,8 +14,6 @@ import { evaluateModule, type Builtins } from '../modules.ts';
 
 /** A learner's server, loaded in this sandbox. */
 export interface App {
-  /** The source location of its `fetch` handler, if it can be found. */
-  handler: SourceLocation | undefined;
   /**
    * Calls the handler and passes its response to `read`. Rejects if the handler throws, returns no `Response`
    * or times out.
@@ -35,7 +33,6 @@ const clock: Timers = {
   now: performance.now.bind(performance),
 };
 const apply = Reflect.apply;
-const sourceOf = Function.prototype.toString;
 
 /** Where a server is loaded. */
 export interface Sandbox {
@@ -93,9 +90,7 @@ function loadApp(sandbox: Sandbox, baseUrl: string): App {
   if (typeof fetch !== 'function') {
     throw new TypeError(`The server must be an object with a \`fetch\` method, but it is ${kit.print(app)}.`);
   }
-  const handler = locateFunction(fetch, job.modules);
   return {
-    handler,
     handle: (request, read) => {
       const respond = async () => read(requireResponse(await apply(fetch, app, [request])));
       return withTimeout(job.limits.testMs, respond());
@@ -103,7 +98,7 @@ function loadApp(sandbox: Sandbox, baseUrl: string): App {
     toFailure(error) {
       const failure = describeError(error, sandbox);
       if (!(error instanceof InvalidResponseError)) return { ...failure, why: failure.why ?? threwHint };
-      return { ...failure, kind: error.kind, why: error.why, ...(handler && { location: handler }) };
+      return { ...failure, kind: error.kind, why: error.why };
     },
   };
 }
@@ -113,7 +108,7 @@ export function loadAndReport(sandbox: Sandbox, baseUrl: string): App | undefine
   const { host } = sandbox;
   try {
     const app = loadApp(sandbox, baseUrl);
-    host.emit({ type: 'ready', ...(app.handler && { handler: app.handler }) });
+    host.emit({ type: 'ready' });
     return app;
   } catch (error) {
     host.emit({ type: 'unready', failure: describeError(error, sandbox) });
@@ -163,16 +158,4 @@ async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
   } finally {
     stop();
   }
-}
-
-/** Locates a function by searching the compiled files for its text. Their line numbers match the source. */
-function locateFunction(fn: Handler, sources: ServeJob['modules']): SourceLocation | undefined {
-  const text = apply(sourceOf, fn, []);
-  for (const [file, code] of Object.entries(sources)) {
-    const index = code.indexOf(text);
-    if (index < 0) continue;
-    const before = code.slice(0, index).split('\n');
-    return { file, line: before.length, column: (before.at(-1) ?? '').length + 1, method: 'fetch' };
-  }
-  return undefined;
 }
