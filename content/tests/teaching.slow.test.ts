@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { follow, guideSteps, linkCommand } from '../../src/testing/follow-guide.ts';
 import { tempFolderForTest } from '../../src/testing/temp-folder.ts';
-import { newCourse } from '../../src/cli/new-course.ts';
+import { createUnpackedCourse } from '../../src/testing/unpacked-course.ts';
 
 test.skipIf(process.platform === 'win32')(
   'following “Teach with this course” and “Included material” gives a course whose private test is graded',
   { timeout: 900_000 },
   async () => {
     const course = tempFolderForTest();
-    await newCourse(course, () => Promise.resolve('vendor/lockstep.tgz'));
+    await createUnpackedCourse(course);
     await linkCommand(course);
     await follow(course, await guideSteps('teaching-this-course.md'));
     await follow(course, await guideSteps('included-material.md'));

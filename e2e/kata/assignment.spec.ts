@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { writeFiles } from '../../src/loaders/katas/kata-fixture.ts';
 import { root } from '../../src/loaders/root.ts';
+import { createUnpackedCourse } from '../../src/testing/unpacked-course.ts';
 import { fillEditor, submit } from '../support/kata-page.ts';
 import { buildSite, serveFolder } from '../support/serve.ts';
 
@@ -25,7 +26,7 @@ const appendToLesson = (text: string): Promise<void> =>
 
 test.beforeEach(async () => {
   course = join(await mkdtemp(join(tmpdir(), 'lockstep-assignment-')), 'course');
-  lockstep('course', 'new', course);
+  await createUnpackedCourse(course);
   const json = JSON.parse(await readFile(inKata('kata.json'), 'utf8'));
   json.stages[0].privateSuite = 'more.test.ts';
   json.stages[1].private = true;

@@ -5,11 +5,11 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { newCourse } from '../../src/cli/new-course.ts';
 import { newKata } from '../../src/cli/new-kata.ts';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { runLockstep } from '../../src/testing/command-line.ts';
 import { follow, guideSteps } from '../../src/testing/follow-guide.ts';
+import { createUnpackedCourse } from '../../src/testing/unpacked-course.ts';
 import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
 import { goToCanvas } from '../support/interview-page.ts';
 import { submit } from '../support/kata-page.ts';
@@ -27,7 +27,7 @@ test.describe.configure({ mode: 'default' });
 
 test.beforeAll(async () => {
   course = await mkdtemp(join(tmpdir(), 'lockstep-author-'));
-  await newCourse(course, () => Promise.resolve('vendor/lockstep.tgz'));
+  await createUnpackedCourse(course);
   await newKata(join(course, 'katas'), 'backoff');
   await newKata(join(course, 'katas'), 'auction', { cluster: true });
   for (const [slug, options] of Object.entries(challenges))

@@ -7,7 +7,7 @@ import { expect, test } from '@playwright/test';
 import { writeFiles } from '../../src/loaders/katas/kata-fixture.ts';
 import { notesKata } from '../../src/loaders/packages/package-fixture.ts';
 import { packageFolder } from '../../src/loaders/root.ts';
-import { runLockstep } from '../../src/testing/command-line.ts';
+import { createUnpackedCourse } from '../../src/testing/unpacked-course.ts';
 import { chooseRuntime, fillEditor, submit } from '../support/kata-page.ts';
 import { buildSite, serveFolder, skipPrecacheCookie } from '../support/serve.ts';
 import { startWebContainerHost } from '../support/webcontainer-host/host.ts';
@@ -25,7 +25,7 @@ test.describe.configure({ mode: 'default' });
 test.beforeAll(async () => {
   temp = await mkdtemp(join(tmpdir(), 'lockstep-packages-'));
   const course = join(temp, 'course');
-  await runLockstep(['course', 'new', course]);
+  await createUnpackedCourse(course);
   await writeFiles(join(course, 'katas/notes'), notesKata);
   await mkdir(join(course, 'node_modules'), { recursive: true });
   for (const name of ['hono', 'zod'])

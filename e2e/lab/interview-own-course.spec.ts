@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { loadChallenge } from '../../src/loaders/challenges/challenges.ts';
 import { root } from '../../src/loaders/root.ts';
+import { createUnpackedCourse } from '../../src/testing/unpacked-course.ts';
 import { openDesignFile, submitButton, verdictTitle } from '../support/challenge-page.ts';
 import { component, paletteItem } from '../support/design-editor.ts';
 import { goToCanvas, press, report } from '../support/interview-page.ts';
@@ -22,7 +22,7 @@ test.describe.configure({ mode: 'default' });
 test.beforeAll(async () => {
   temp = await mkdtemp(join(tmpdir(), 'lockstep-interviews-'));
   const course = join(temp, 'course');
-  execFileSync(process.execPath, [join(root, 'bin/lockstep.mjs'), 'course', 'new', course]);
+  await createUnpackedCourse(course);
   const challenges = join(course, 'content/challenges');
   const edit = async (file: string, pattern: RegExp, replacement: string) => {
     const text = await readFile(join(challenges, file), 'utf8');

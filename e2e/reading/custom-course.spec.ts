@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { root } from '../../src/loaders/root.ts';
+import { createUnpackedCourse } from '../../src/testing/unpacked-course.ts';
 import { buildSite, serveFolder } from '../support/serve.ts';
 import { importFile } from '../support/stored-data.ts';
 
@@ -24,7 +25,7 @@ test.describe.configure({ mode: 'default' });
 test.beforeAll(async () => {
   temp = await mkdtemp(join(tmpdir(), 'lockstep-own-'));
   const course = join(temp, 'course');
-  lockstep('course', 'new', course);
+  await createUnpackedCourse(course);
   const part = join(course, 'content/lessons/queues');
   await cp(join(course, 'public/icon-192.png'), join(part, 'mark.png'));
   await appendFile(join(part, 'bounds.mdx'), '\n![Our mark](./mark.png)\n');

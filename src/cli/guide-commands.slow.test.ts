@@ -9,11 +9,11 @@ import { loadKata } from '../loaders/katas/katas.ts';
 import { runLockstep } from '../testing/command-line.ts';
 import { follow, guideSteps, linkCommand, type GuideStep } from '../testing/follow-guide.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
-import { newCourse } from './new-course.ts';
+import { createUnpackedCourse } from '../testing/unpacked-course.ts';
 
 async function createCourse(): Promise<string> {
   const course = tempFolderForTest();
-  await newCourse(course, () => Promise.resolve('vendor/lockstep.tgz'));
+  await createUnpackedCourse(course);
   await linkCommand(course);
   return course;
 }

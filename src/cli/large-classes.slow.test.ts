@@ -9,7 +9,7 @@ import { writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../loaders/katas/katas.ts';
 import { follow, guideSteps, linkCommand } from '../testing/follow-guide.ts';
 import { tempFolderForTest } from '../testing/temp-folder.ts';
-import { newCourse } from './new-course.ts';
+import { createUnpackedCourse } from '../testing/unpacked-course.ts';
 
 interface WorkflowJob {
   strategy: { matrix: { shard: number[] } };
@@ -34,7 +34,7 @@ const runInImage = (text: string) => run(`PATH=$PWD/node_modules/.bin:$PATH\n${t
 
 beforeEach(async () => {
   course = tempFolderForTest();
-  await newCourse(course, () => Promise.resolve('vendor/lockstep.tgz'));
+  await createUnpackedCourse(course);
   await linkCommand(course);
   const { solution, starter } = await loadKata(join(course, 'katas/bounded-queue'));
   const files = { 'ada_101_9001_hw.zip': zip(solution), 'alan_102_9002_hw.zip': zip(starter) };

@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { newCourse } from '../cli/new-course.ts';
 import { newKata } from '../cli/new-kata.ts';
 import { root } from '../loaders/root.ts';
 import { tempFolderForFile } from '../testing/temp-folder.ts';
+import { createUnpackedCourse } from '../testing/unpacked-course.ts';
 
 const course = tempFolderForFile();
 const patiently = { timeout: 150_000, interval: 200 };
@@ -29,7 +29,7 @@ async function startServer(): Promise<string> {
 }
 
 test('the dev server follows changes of katas, of lessons and of the list of included material', async () => {
-  await newCourse(course, () => Promise.resolve('vendor/lockstep.tgz'));
+  await createUnpackedCourse(course);
   const host = await startServer();
   const statusOf = async (path: string): Promise<number> => (await fetch(`http://${host}/${path}`)).status;
   const textOf = async (path: string): Promise<string> => (await fetch(`http://${host}/${path}`)).text();

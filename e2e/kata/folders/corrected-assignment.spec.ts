@@ -1,11 +1,10 @@
-import { execFileSync } from 'node:child_process';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { tinyJson, tinyKata, writeFiles } from '../../../src/loaders/katas/kata-fixture.ts';
-import { root } from '../../../src/loaders/root.ts';
+import { createUnpackedCourse } from '../../../src/testing/unpacked-course.ts';
 import { fillEditor, importCode, submit } from '../../support/kata-page.ts';
 import { buildSite, serveFolder } from '../../support/serve.ts';
 
@@ -27,9 +26,7 @@ let course: string;
 
 test.beforeEach(async () => {
   course = join(await mkdtemp(join(tmpdir(), 'lockstep-corrected-')), 'course');
-  execFileSync(process.execPath, [join(root, 'bin/lockstep.mjs'), 'course', 'new', course], {
-    stdio: 'pipe',
-  });
+  await createUnpackedCourse(course);
 });
 
 test.afterEach(() => rm(join(course, '..'), { recursive: true }));

@@ -1,0 +1,6 @@
+import { newCourse } from '../cli/new-course.ts';
+
+/** Creates a course as `course new` does, without the slow step of packing Lockstep into it. */
+export async function createUnpackedCourse(folder: string): Promise<void> {
+  await newCourse(folder, () => Promise.resolve('vendor/lockstep.tgz'));
+}
