@@ -1,5 +1,5 @@
 // A Submit with a preview gives the report of a plain run, and previews only a test that fails in that report. It tries
-// the first impostor of each stage, in both languages.
+// the first impostor of each stage.
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { produceVerdict, type GraderOptions } from '../../src/client/kata/verdict/grader.ts';
@@ -11,7 +11,7 @@ import { isFailed } from '../../src/grading/verdict/failure-groups.ts';
 import { writeNodeEngine } from '../../src/loaders/bundles/engine-bundle.ts';
 import { writePythonPack } from '../../src/loaders/bundles/python-pack.ts';
 import { bundleSuites } from '../../src/loaders/bundles/suite-bundle.ts';
-import { katasDir, loadKata } from '../../src/loaders/katas/katas.ts';
+import { katasDir, loadKata, type LoadedKata } from '../../src/loaders/katas/katas.ts';
 import { languageSolution } from '../../src/loaders/katas/languages.ts';
 import { loadPythonKata } from '../../src/loaders/katas/python-kata.ts';
 
@@ -28,60 +28,57 @@ const withoutTimes = ({ stages }: Report) =>
     return { ...stage, durationMs: 0, tests };
   });
 
-describe.each(['lru-cache', 'hash-ring', 'raft-election', 'ot-editor', 'url-shortener'])(
-  '%s',
-  async (slug) => {
-    const loaded = await loadKata(join(katasDir, slug));
-    const { limits } = loaded.kata;
-    const stages = await bundleSuites(loaded);
-    const { starter } = await loadPythonKata(loaded);
-    const python = await languageSolution(loaded, 'python');
-    const languages = [
-      { language: 'TypeScript', runtime: node, given: {}, impostors: loaded.impostors },
-      {
-        language: 'Python',
-        runtime: pythonRuntime(loaded.kata, loaded.starter, node, starter),
-        given: starter,
-        impostors: python?.impostors ?? [],
-      },
-    ];
+const inTypeScript = async ({ impostors }: LoadedKata) => ({ runtime: node, given: {}, impostors });
 
-    describe.each(languages)('in $language', ({ runtime, given, impostors }) => {
-      // With real randomness, no two runs have the same report.
-      const repeatable = impostors.filter(
-        ({ files }) => !Object.values(files).join().includes('Math.random('),
-      );
-      const core = repeatable.filter(({ kind }) => kind !== 'edge');
-      const sample = stages.flatMap(({ id }) => core.find(({ stage }) => stage === id) ?? []);
+async function inPython(loaded: LoadedKata) {
+  const { starter } = await loadPythonKata(loaded);
+  const python = await languageSolution(loaded, 'python');
+  const runtime = pythonRuntime(loaded.kata, loaded.starter, node, starter);
+  return { runtime, given: starter, impostors: python?.impostors ?? [] };
+}
 
-      it.each(sample)('$name', { timeout: 600_000 }, async (impostor) => {
-        const files = { ...given, ...impostor.files };
-        const plain = await grade({ files, stages, limits, stopAtFailure: true }, runtime);
-        const failed = plain.stages.flatMap(({ tests }) => tests).filter(isFailed);
-        // This learner was working on the last stage, and has broken the first.
-        const breaksFirstStage = failed.some(({ stage, edge }) => !edge && stage === stages[0]?.id);
-        const previewed: string[] = [];
-        const options: GraderOptions = {
-          gradeInRuntime: grade,
-          samples: {},
-          limits,
-          kataVersion: 1,
-          chooseRuntime: () => runtime,
-          loadWorker: () => runtime,
-          hiddenSuites: async () => stages,
-          now: Date.now,
-          onEvent: () => undefined,
-          previewClues: () => (breaksFirstStage ? { currentStage: stages.at(-1)?.id } : { report: plain }),
-          onPreview: ({ id }) => previewed.push(id),
-        };
-        const verdict = await produceVerdict(
-          { kind: 'submit', files },
-          options,
-          new AbortController().signal,
-        );
-        expect(verdict && withoutTimes(verdict.report)).toEqual(withoutTimes(plain));
-        if (!breaksFirstStage) expect(failed.map(({ id }) => id)).toEqual(expect.arrayContaining(previewed));
-      });
-    });
-  },
-);
+/** The preview treats both languages alike, and Python is many times slower, so one kata stands for it. */
+const subjects = [
+  { slug: 'lru-cache', language: 'TypeScript', setUp: inTypeScript },
+  { slug: 'lru-cache', language: 'Python', setUp: inPython },
+  { slug: 'hash-ring', language: 'TypeScript', setUp: inTypeScript },
+  { slug: 'raft-election', language: 'TypeScript', setUp: inTypeScript },
+  { slug: 'ot-editor', language: 'TypeScript', setUp: inTypeScript },
+  { slug: 'url-shortener', language: 'TypeScript', setUp: inTypeScript },
+];
+
+describe.each(subjects)('$slug in $language', async ({ slug, setUp }) => {
+  const loaded = await loadKata(join(katasDir, slug));
+  const { limits } = loaded.kata;
+  const stages = await bundleSuites(loaded);
+  const { runtime, given, impostors } = await setUp(loaded);
+  // With real randomness, no two runs have the same report.
+  const repeatable = impostors.filter(({ files }) => !Object.values(files).join().includes('Math.random('));
+  const core = repeatable.filter(({ kind }) => kind !== 'edge');
+  const sample = stages.flatMap(({ id }) => core.find(({ stage }) => stage === id) ?? []);
+
+  it.each(sample)('$name', { timeout: 600_000 }, async (impostor) => {
+    const files = { ...given, ...impostor.files };
+    const plain = await grade({ files, stages, limits, stopAtFailure: true }, runtime);
+    const failed = plain.stages.flatMap(({ tests }) => tests).filter(isFailed);
+    // This learner was working on the last stage, and has broken the first.
+    const breaksFirstStage = failed.some(({ stage, edge }) => !edge && stage === stages[0]?.id);
+    const previewed: string[] = [];
+    const options: GraderOptions = {
+      gradeInRuntime: grade,
+      samples: {},
+      limits,
+      kataVersion: 1,
+      chooseRuntime: () => runtime,
+      loadWorker: () => runtime,
+      hiddenSuites: async () => stages,
+      now: Date.now,
+      onEvent: () => undefined,
+      previewClues: () => (breaksFirstStage ? { currentStage: stages.at(-1)?.id } : { report: plain }),
+      onPreview: ({ id }) => previewed.push(id),
+    };
+    const verdict = await produceVerdict({ kind: 'submit', files }, options, new AbortController().signal);
+    expect(verdict && withoutTimes(verdict.report)).toEqual(withoutTimes(plain));
+    if (!breaksFirstStage) expect(failed.map(({ id }) => id)).toEqual(expect.arrayContaining(previewed));
+  });
+});
