@@ -1,4 +1,4 @@
-import type { Download, FileChooser, Page } from '@playwright/test';
+import { expect, type Download, type FileChooser, type Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import type { Files } from '../../src/domain/files.ts';
 
@@ -95,8 +95,15 @@ export async function dropOnEditor(page: Page, path: string): Promise<void> {
   const session = await page.context().newCDPSession(page);
   const { x = 0, y = 0 } = (await page.locator('#editor').boundingBox()) ?? {};
   const drag = { x: x + 150, y: y + 50, data: { items: [], files: [path], dragOperationsMask: 1 } };
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await session.send('Input.dispatchDragEvent', { type, ...drag });
+  const send = (type: 'dragEnter' | 'dragOver' | 'drop') =>
+    session.send('Input.dispatchDragEvent', { type, ...drag });
+  await send('dragEnter');
+  // As in a real drag, `dragover` repeats: the browser delivers a drop only after the page has accepted one.
+  await expect(async () => {
+    await send('dragOver');
+    await expect(page.locator('.drop-target')).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await send('drop');
   await session.detach();
 }
 
