@@ -25,8 +25,8 @@ const lessons = plan.flatMap((part) => part.lessons.map(({ slug }) => `${part.id
 const katas = await listKatas();
 const challenges = await listChallenges();
 
-/** The slugs that `src` also uses as ordinary words. They count only in an address. */
-const ordinaryWords = ['blog', 'checkout', 'ledger', 'payments', 'search'];
+/** The slugs that `src` also uses as ordinary words, including that of the tutorial's kata. They count only in an address. */
+const ordinaryWords = ['backoff', 'blog', 'checkout', 'ledger', 'payments', 'search'];
 const distinctive = [...lessons, ...katas, ...challenges].filter((name) => !ordinaryWords.includes(name));
 const addresses = ordinaryWords.map((word) => `(?:katas|challenges)/${word}`);
 // A module of `src` may have the same name as an exercise.
@@ -52,5 +52,5 @@ test('`src` does not name any lesson, kata or challenge of this course', async (
     const code = await readFile(join(root, path), 'utf8');
     found.push(...namesIn(path, code).map((name) => `${path}: ${name}`));
   }
-  expect(found).toEqual([]);
+  expect(found, 'If a slug is an ordinary word there, add it to `ordinaryWords`').toEqual([]);
 });
