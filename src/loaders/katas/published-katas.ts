@@ -1,4 +1,3 @@
-import { folderPaths } from '../../domain/kata/folder.ts';
 import { publicKata, withholdingAssignment } from '../../domain/kata/assignment.ts';
 import type { Kata } from '../../domain/kata/kata.ts';
 import { cachedInBuild } from '../build-cache.ts';
@@ -47,26 +46,6 @@ export function publishKata(loaded: LoadedKata, katas: readonly LoadedKata[]): P
     impostors: [],
     alternatives: [],
     stageSolutions: [],
-  };
-}
-
-/**
- * The katas that the diagnostics page tries: the shortest, the shortest server and the shortest cluster. It runs their
- * solutions, so it uses no assignment. Of two katas with the same project, it tries the earlier.
- */
-export function diagnosedKatas(katas: readonly PublishedKata[]) {
-  const usable = katas
-    .filter(({ definition, withheldBy }) => !definition.assignment && !withheldBy)
-    .filter(({ kata }) => kata.runtimes.includes('webcontainer'))
-    .filter(({ kata }) => !followsOf(kata).some(({ sameProject }) => sameProject))
-    .toSorted((one, other) => (one.kata.minutes ?? 60) - (other.kata.minutes ?? 60));
-  return {
-    short: usable[0]?.kata.slug,
-    server: usable.find(({ requests }) => requests)?.kata.slug,
-    cluster: usable.find(({ runnable, requests }) => runnable && !requests)?.kata.slug,
-    project: usable.find(({ projectNames }) =>
-      [folderPaths.start, 'README.md'].every((name) => projectNames?.includes(name)),
-    )?.kata.slug,
   };
 }
 
