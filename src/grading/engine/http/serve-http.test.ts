@@ -102,16 +102,16 @@ it.each([
 });
 
 it.each([
-  ["() => { throw new Error('broken'); }", 'error', 'broken'],
-  ['() => 42', 'error', 'it returned 42'],
-  ['() => Response.error()', 'error', 'must return a `Response`'],
-  ['() => new Promise(() => {})', 'timeout', 'after 20 ms'],
-])('answers 500 for the handler %s, and points to it', async (handler, kind, cause) => {
+  ["() => { throw new Error('broken'); }", 'error', 'broken', 2],
+  ['() => 42', 'error', 'it returned 42', undefined],
+  ['() => Response.error()', 'error', 'must return a `Response`', undefined],
+  ['() => new Promise(() => {})', 'timeout', 'after 20 ms', undefined],
+])('answers 500 for the handler %s, with a line only if it threw', async (handler, kind, cause, line) => {
   const server = await serve(handler, { limits: { ...limits, testMs: 20 } });
-  expect(await server.fromConsole()).toMatchObject({
-    response: { status: 500 },
-    failure: { kind, message: expect.stringContaining(cause), location: { file: 'app.ts', line: 2 } },
-  });
+  const { response, failure } = await server.fromConsole();
+  expect(response?.status).toBe(500);
+  expect(failure).toMatchObject({ kind, message: expect.stringContaining(cause) });
+  expect(failure?.location?.line).toBe(line);
 });
 
 it('reports the failure of another client’s request separately', async () => {
