@@ -103,3 +103,10 @@ it('shows a traceback, as text and as a page', () => {
   for (const shown of [text, stageView(report, 'Up').text])
     expect(shown).toMatch(/line 7.*down[^]*return steps\[by\][^]*KeyError: 4/);
 });
+
+it('tells a failed test from one that did not run', () => {
+  const report = stage('up', { adds: 'failed', resets: 'skipped' });
+  const lines = stageLines({ title: 'Up', stage: report, earned: 0, max: 1 });
+  expect(lines).toContain('Failed: adds');
+  expect(lines).toContain('Not run: resets');
+});

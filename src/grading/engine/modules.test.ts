@@ -17,6 +17,15 @@ it('loads a file once for each suite', () => {
   expect(runSuite(suite, environment)).toEqual({ count: 2 });
 });
 
+it('loads a file again after the suite has forgotten its modules', () => {
+  const environment = environmentOf({ 'counter.ts': 'let count = 0; export const next = () => ++count;' });
+  const bundle = `const next = () => require('./counter').next();
+    exports.counts = [next(), next()];
+    __loader.forgetModules();
+    exports.counts.push(next());`;
+  expect(evaluateModule(environment, 'suite.ts', bundle)).toHaveProperty('counts', [1, 2, 1]);
+});
+
 it.each([
   ['vitest', 'Only tests can import `vitest`'],
   ['lodash', 'not available here: import a workspace file'],

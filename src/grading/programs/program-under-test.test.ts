@@ -1,5 +1,9 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { ProgramInterface } from '../../domain/kata/program-interface.ts';
+import { earlyFailureHook, type EarlyFailure } from '../../kit/early-failure.ts';
+import type { Env, SimNode } from '../../kit/sim/node.ts';
+import type { Trace } from '../../kit/sim/trace.ts';
+import { simulate } from '../../kit/sim/world.ts';
 import { testCase } from '../../kit/test-case.ts';
 import type { ConformanceCheck } from './conformance.ts';
 import { connectProgram } from './program-under-test.ts';
@@ -65,4 +69,22 @@ it('exits once if the program stops replying', () => {
   const { runChecks, exit } = connect(({ event }) => (event === 'start' ? 0 : undefined));
   expect(runChecks).toThrow('stopped replying');
   expect(exit).toHaveBeenCalledOnce();
+});
+
+it('rebuilds the trace of an untraced run up to the turn that got no reply', () => {
+  const onFailure = vi.fn<(failure: EarlyFailure) => void>();
+  earlyFailureHook.onFailure = onFailure;
+  onTestFinished(() => {
+    delete earlyFailureHook.onFailure;
+  });
+  const { program } = connect(({ now }) => (now < 20 ? 0 : undefined));
+  const { standIns } = program.exports as { standIns: { Counter: new (env: Env) => SimNode } };
+  const requests = [10, 20].map((at) => ({ at, node: 'n1', request: 1 }));
+  const schedule = { seed: 1, nodes: ['n1'], until: 100, requests, faults: [] };
+
+  simulate({ create: (env) => new standIns.Counter(env) }, schedule);
+
+  const trace = onFailure.mock.calls[0]?.[0].trace as Trace | undefined;
+  expect(trace?.events).toContainEqual(expect.objectContaining({ kind: 'request', at: 10 }));
+  expect(trace?.events.at(-1)).toMatchObject({ kind: 'throw', node: 'n1' });
 });

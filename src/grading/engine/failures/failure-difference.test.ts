@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { wording, type PythonWording } from '../../../kit/wording.ts';
 import { firstDifference } from './failure-difference.ts';
 
 const vote = { type: 'vote', to: 'n2', term: 1 };
@@ -17,6 +18,19 @@ it.each<[string, unknown, unknown, string[]]>([
 it('tells a missing item from an extra one', () => {
   expect(firstDifference([vote, 5], [vote], 'deep')?.item).toEqual({ isMissing: true, printed: '5' });
   expect(firstDifference([vote], [vote, 5], 'subset')?.item).toEqual({ isMissing: false, printed: '5' });
+});
+
+it('names a missing key whose value should be `None` in Python', () => {
+  const python: Partial<PythonWording> = {
+    value: (value) => JSON.stringify(value) ?? 'None',
+    field: (_, key) => key,
+  };
+  wording.python = python as PythonWording;
+  onTestFinished(() => {
+    wording.python = undefined;
+  });
+  expect(firstDifference({ leader: null }, {}, 'deep')?.item).toMatchObject({ name: 'key `leader`' });
+  expect(firstDifference({ leader: 'n1' }, {}, 'deep')?.parts).toEqual(['`leader`']);
 });
 
 it('ignores what the comparison allows', () => {
