@@ -31,3 +31,10 @@ it('puts the advice on a crash first, and does not offer the test’s reason as 
   });
   expect(text).toBe('Thrown.\n\nA cycle.\n\nAbout the test that this error interrupted\n  FIFO.');
 });
+
+it.each(['syntax', 'unhandled', 'timeout'] as const)(
+  'calls the note on a failure of kind %s an explanation',
+  (kind) => {
+    expect(failureText({ kind, message: 'Failed.', why: 'Note.' })).toBe('Failed.\n\nExplanation\n  Note.');
+  },
+);

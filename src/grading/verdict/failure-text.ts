@@ -38,10 +38,14 @@ export function splitMessage(message: string): { headline: string; output: strin
 
 export const interruptedLabel = 'About the test that this error interrupted';
 
+/** Whether a failure's `why` explains the failure itself, and not the test. */
+export const isExplained = ({ kind, isCrash }: Failure): boolean =>
+  !isCrash && ['timeout', 'crash', 'syntax', 'unhandled'].includes(kind);
+
 /** The heading of a failure's `why`. After a crash, the test's reason must not read as the cause of the error. */
-function whyLabel({ kind, isCrash }: Failure): string {
-  if (isCrash) return interruptedLabel;
-  return kind === 'timeout' || kind === 'crash' ? 'Explanation' : 'Why it matters';
+function whyLabel(failure: Failure): string {
+  if (failure.isCrash) return interruptedLabel;
+  return isExplained(failure) ? 'Explanation' : 'Why it matters';
 }
 
 /** Where the code threw or was stopped. A stored report may also have a location for a wrong result. */

@@ -1,7 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Failure, SourceLocation } from '../../../../../shared/domain/report.ts';
-import { failureLocation, failureText, splitMessage } from '../../../../../grading/verdict/failure-text.ts';
+import {
+  failureLocation,
+  failureText,
+  isExplained,
+  splitMessage,
+} from '../../../../../grading/verdict/failure-text.ts';
 import { diffLines, type DiffLine } from '../../../../../grading/verdict/diff.ts';
 import { lastCallOf } from '../../verdict/story-calls.ts';
 import { CopyButton } from '../../../../../shared/ui/copy-button.tsx';
@@ -18,6 +23,8 @@ import { fullStoryOf, isEffect, isGap, storyOf } from '../../../../../kit/storie
 
 interface FailureProps {
   failure: Failure;
+  /** Set if it is a test's failure, and not that of a figure, a request or a whole stage. */
+  isOfTest?: boolean;
   /** Undefined if the failure is not in the editor's code. Its location is then only text. */
   onReveal?: ((location: SourceLocation) => void) | undefined;
   /** Set if the failure's test can be run again to record its steps. */
@@ -27,7 +34,7 @@ interface FailureProps {
 }
 
 /** A failure: the failing call, its expected and received values, the calls made, and its location. */
-export function FailureView({ failure, onReveal, stepping, children }: FailureProps) {
+export function FailureView({ failure, isOfTest, onReveal, stepping, children }: FailureProps) {
   const { message, story, expected, received, why, trace, traceback } = failure;
   const location = failureLocation(failure);
   const { headline, output } = splitMessage(message);
@@ -35,6 +42,7 @@ export function FailureView({ failure, onReveal, stepping, children }: FailurePr
   const isVerbatim = failure.kind === 'error' && traceback?.at(-1)?.message.includes('`');
   const isInterrupted = ['timeout', 'crash'].includes(failure.kind);
   const mayBeEndless = isInterrupted || failure.advice !== undefined;
+  const isTestsReason = isOfTest && !isExplained(failure);
   const lastCall = lastCallOf(failure);
   const openReplay = (): void => {
     replayedFailure.value = { ...failure, steps: stepping?.request };
@@ -71,10 +79,10 @@ export function FailureView({ failure, onReveal, stepping, children }: FailurePr
       {stepping && mayBeEndless && <LoopNote {...stepping} />}
       {traceback && <TracebackView traceback={traceback} onReveal={onReveal} />}
       {story && story.length > 0 && <Story failure={failure} onReplay={openReplay} />}
-      {/* A test's reason is the same for every mistake, so it must not read as a diagnosis. A timeout has its own. */}
+      {/* A test's reason is the same for every mistake, so it must not read as a diagnosis. */}
       {why && (
-        <details class="failure-why" open={isInterrupted && !failure.isCrash}>
-          <summary>{isInterrupted && !failure.isCrash ? 'Explanation' : 'Why this test exists'}</summary>
+        <details class="failure-why" open={!isTestsReason}>
+          <summary>{isTestsReason ? 'Why this test exists' : 'Explanation'}</summary>
           <InlineCode text={why} />
         </details>
       )}

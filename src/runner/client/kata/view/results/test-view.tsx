@@ -50,6 +50,7 @@ export function TestView({ test, open = false, onReveal, onRunOnly, stepping, ac
               <FailureView
                 key={index}
                 failure={failure}
+                isOfTest
                 onReveal={onReveal}
                 stepping={index === 0 ? stepping : undefined}
               >
