@@ -24,6 +24,19 @@ for (const viewport of [
   });
 }
 
+test('the home page’s main button leads to a figure whose button is on a laptop’s first screen', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/');
+  await page
+    .getByRole('link', { name: /^Start/ })
+    .first()
+    .click();
+  await expect(page.getByRole('link', { name: 'Skip ahead' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Add a cache' })).toBeInViewport({ ratio: 1 });
+});
+
 test('the first lesson has a goal within 250 words, which one changed line meets', async ({ page }) => {
   await page.goto('/lessons/thinking/requirements/');
   const cell = page.locator('[data-goal-id]').first();
