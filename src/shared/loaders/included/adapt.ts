@@ -71,8 +71,9 @@ export function adaptKata(kata: Kata, dir: string): Kata {
 /** A Markdown link to a page of the site. Its text may contain brackets. */
 const siteLink = /(?<!!)\[((?:[^[\]]|\[[^[\]]*\])*)\]\((\/[^\s#)]*)[^\s)]*\)/g;
 const kataLink = /<KataLink slug="([\w-]+)" *\/>/g;
-/** A paragraph of prose, and the links to katas that follow it. */
-const introducedKatas = /(?<=\n\n)(\p{L}.*(?:\n.+)*)((?:\n\n<KataLink slug="[\w-]+" *\/>)+)/gu;
+/** A paragraph of prose, and the links to katas that follow it, perhaps after a figure. */
+const introducedKatas =
+  /(?<=\n\n)(\p{L}.*(?:\n.+)*)((?:\n\n<Figure .*(?:\n.+)*)?(?:\n\n<KataLink slug="[\w-]+" *\/>)+)/gu;
 
 /** Adapts a Markdown or MDX text from the file or folder at `path`. Its lines keep their numbers. */
 export function adaptText(text: string, path: string): string {
