@@ -1,5 +1,5 @@
 import { truncate } from '../../shared/domain/text.ts';
-import { tokenize, type Token } from './tokens.ts';
+import { insertAll, tokenize, type Token } from './tokens.ts';
 
 type Subjects = Readonly<Record<string, string>>;
 
@@ -18,14 +18,12 @@ export function labelAssertions(source: string, subjects: Subjects = {}, mayBeSh
   const tokens = tokenize(source);
   const insertions = tokens.flatMap(({ text }, index) => {
     if (text !== 'expect' || tokens[index + 1]?.text !== '(' || tokens[index - 1]?.text === '.') return [];
-    const { outline, end } = readArgument(tokens, index + 2) ?? {};
+    const { outline, end = 0 } = readArgument(tokens, index + 2) ?? {};
     if (!outline || outline.startsWith('...')) return [];
     const expression = mayBeShown ? encodeExpression(source.slice(tokens[index + 2]?.start, end)) : '';
-    return [{ end, text: `, ${JSON.stringify(labelOf(outline, expression, subjects))}` }];
+    return [{ offset: end, text: `, ${JSON.stringify(labelOf(outline, expression, subjects))}` }];
   });
-  return insertions
-    .sort((a, b) => (b.end ?? 0) - (a.end ?? 0))
-    .reduce((code, { end, text }) => code.slice(0, end) + text + code.slice(end), source);
+  return insertAll(source, insertions);
 }
 
 /** A call's only argument, and the offset of its end. The outline omits the arguments, indices and fields inside it. */

@@ -1,4 +1,4 @@
-import { tokenize } from './tokens.ts';
+import { insertAll, tokenize, type Insertion } from './tokens.ts';
 
 const modifier = /^(?:public|protected|private|readonly|override)$/;
 
@@ -10,18 +10,14 @@ export function declareParameterProperties(typescript: string): string {
   const tokens = /\bconstructor\b/.test(typescript) ? tokenize(typescript) : [];
   /** The indices of the open brackets. */
   const open: number[] = [];
-  /** The declarations for each class, by the offset of its body. */
-  const fields = new Map<number, string>();
+  const fields: Insertion[] = [];
   for (const [index, { text, isType, isName }] of tokens.entries()) {
     if (/^(?:[([{]|\$\{)$/.test(text)) open.push(index);
     else if (/^[)\]}]$/.test(text)) open.pop();
     if (isType || !isName || !modifier.test(tokens[index - 1]?.text ?? '')) continue;
     const [body = 0, parameters = 0] = open.slice(-2);
     if (tokens[parameters]?.text !== '(' || tokens[parameters - 1]?.text !== 'constructor') continue;
-    const offset = tokens[body]?.end ?? 0;
-    fields.set(offset, `${fields.get(offset) ?? ''}${text};`);
+    fields.push({ offset: tokens[body]?.end ?? 0, text: `${text};` });
   }
-  return [...fields]
-    .sort(([one], [other]) => other - one)
-    .reduce((code, [offset, declared]) => code.slice(0, offset) + declared + code.slice(offset), typescript);
+  return insertAll(typescript, fields);
 }

@@ -76,8 +76,11 @@ export interface Insertion {
 
 /** Makes insertions whose offsets all refer to `source`. Those at one offset keep their order. */
 export function insertAll(source: string, insertions: readonly Insertion[]): string {
-  let code = source;
-  for (const { offset, text } of insertions.toSorted((a, b) => a.offset - b.offset).reverse())
-    code = code.slice(0, offset) + text + code.slice(offset);
-  return code;
+  let code = '';
+  let copied = 0;
+  for (const { offset, text } of insertions.toSorted((a, b) => a.offset - b.offset)) {
+    code += source.slice(copied, offset) + text;
+    copied = offset;
+  }
+  return code + source.slice(copied);
 }

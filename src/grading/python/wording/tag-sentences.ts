@@ -1,4 +1,4 @@
-import { tokenize, type Token } from '../../compile/tokens.ts';
+import { insertAll, tokenize, type Insertion, type Token } from '../../compile/tokens.ts';
 
 /** A bracket or a template that is open. */
 interface Opening {
@@ -33,7 +33,7 @@ function isAuthored(slot: Token[], code: string): boolean {
  */
 export function tagSentences(code: string, source: string): string {
   const tokens = tokenize(code, 'javascript');
-  const insertions: { at: number; text: string }[] = [];
+  const insertions: Insertion[] = [];
   const open: Opening[] = [];
   for (const [index, token] of tokens.entries()) {
     const inner = open.at(-1);
@@ -49,15 +49,10 @@ export function tagSentences(code: string, source: string): string {
     if (closes && opener.text === '${') open.at(-1)?.slots.push(inner.tokens);
     if (closes && inner.hasWords && !isTag(tokens[inner.index - 1])) {
       const authored = inner.slots.flatMap((slot, position) => (isAuthored(slot, code) ? [position] : []));
-      insertions.push({ at: opener.start, text: ` ${variable}.tag(${authored.join()})` });
+      insertions.push({ offset: opener.start, text: ` ${variable}.tag(${authored.join()})` });
     }
   }
   const literals = tokens.filter((token) => isString(token) && wordPattern.test(token.text));
-  let tagged = `const ${variable}=${source};${variable}.addLiterals([${literals.map(({ text }) => text).join()}]);`;
-  let copied = 0;
-  for (const { at, text } of insertions.sort((a, b) => a.at - b.at)) {
-    tagged += code.slice(copied, at) + text;
-    copied = at;
-  }
-  return tagged + code.slice(copied);
+  const prologue = `const ${variable}=${source};${variable}.addLiterals([${literals.map(({ text }) => text).join()}]);`;
+  return prologue + insertAll(code, insertions);
 }
