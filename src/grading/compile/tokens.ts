@@ -1,6 +1,7 @@
 import { parse } from 'sucrase/dist/parser/index.js';
 import { isTopLevelDeclaration } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType } from 'sucrase/dist/parser/tokenizer/types.js';
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 
 /** A token as Sucrase parses it. */
 export interface Token {
@@ -23,11 +24,7 @@ export interface Token {
 
 /** Returns no tokens for a file that does not parse; the transform reports that error later. */
 export function tokenize(code: string, language: 'typescript' | 'javascript' = 'typescript'): Token[] {
-  try {
-    return toTokens(code, parse(code, false, language === 'typescript', false));
-  } catch {
-    return [];
-  }
+  return orUndefined(() => toTokens(code, parse(code, false, language === 'typescript', false))) ?? [];
 }
 
 /** The offset at which Sucrase's parser gives up, if it does. */

@@ -1,4 +1,6 @@
 /** Checks of the lines that a program writes. Each error names the field and what it must be. */
+import { isRecord } from '../../shared/domain/is-record.ts';
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import { truncate } from '../../shared/domain/text.ts';
 import { wording } from '../../kit/stories/wording.ts';
 import type { ProtocolEffect, ProtocolFields, NodeReply, ReportedError } from './protocol.ts';
@@ -38,12 +40,8 @@ export function requireType(value: unknown, type: string, what: string): void {
 
 /** The object on a line; undefined if the line is anything else. */
 export function parseLine(line: string): ProtocolFields | undefined {
-  try {
-    const value: unknown = JSON.parse(line.trim());
-    return typeOf(value) === 'object' ? (value as ProtocolFields) : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = orUndefined((): unknown => JSON.parse(line.trim()));
+  return isRecord(value) ? value : undefined;
 }
 
 const effectTypes: Record<ProtocolEffect['effect'], Record<string, string>> = {

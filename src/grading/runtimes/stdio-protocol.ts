@@ -1,3 +1,4 @@
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import type { EngineEvent } from '../core/events.ts';
 
 export function jsonInBase64(data: unknown): string {
@@ -47,7 +48,8 @@ export function createEventReader<Event = EngineEvent>(secret: string, onEvent: 
   let other = '';
   const readLine = (line: string): void => {
     if (line.startsWith(prefix)) {
-      const event = parse<Event>(line.slice(prefix.length));
+      // An event may be truncated, or interleaved with other output.
+      const event = orUndefined(() => JSON.parse(line.slice(prefix.length)) as Event);
       if (event) onEvent(event);
     } else if (line.trim() !== '') other = `${other}${line}\n`.slice(-4_000);
   };
@@ -60,15 +62,6 @@ export function createEventReader<Event = EngineEvent>(secret: string, onEvent: 
     /** The last 4,000 or so characters of output that was not an event. */
     leftover: (): string => `${other}${rest.startsWith(prefix) ? '' : rest}`.trim(),
   };
-}
-
-/** Returns `undefined` for an event that was truncated or interleaved with other output. */
-function parse<Event>(json: string): Event | undefined {
-  try {
-    return JSON.parse(json) as Event;
-  } catch {
-    return undefined;
-  }
 }
 
 /** Explains why a process exited before its job finished, from its exit code or signal and its last output. */

@@ -1,3 +1,4 @@
+import { orUndefined } from '../../../shared/domain/or-undefined.ts';
 import { accessor, isPlainObject } from '../../../kit/stories/literal.ts';
 import { testCase } from '../../../kit/stories/test-case.ts';
 import { currentRecording, recorded } from './current-recording.ts';
@@ -95,7 +96,7 @@ function functionToCode(body: Fn, name: string): unknown {
   if (known) return known;
   const callback = recording.addCallback(
     name,
-    name === 'now' ? () => nested(() => tryCall(body)) : undefined,
+    name === 'now' ? () => nested(() => orUndefined(body)) : undefined,
   );
   const wrapper = new Proxy(body, {
     apply(_, self, args: unknown[]) {
@@ -129,14 +130,6 @@ function recordPromise(callback: Callback, call: Callback['calls'][number], prom
     };
     call.result = recording.syntax.promise('pending');
     promise.then(settle('resolve'), settle('reject'));
-  }
-}
-
-function tryCall(body: Fn): unknown {
-  try {
-    return body();
-  } catch {
-    return undefined;
   }
 }
 

@@ -1,3 +1,4 @@
+import { orUndefined } from '../../../shared/domain/or-undefined.ts';
 import type { Files } from '../../../shared/domain/files.ts';
 import type { Failure } from '../../../shared/domain/report.ts';
 import type { PythonWording } from '../../../kit/stories/wording.ts';
@@ -36,13 +37,9 @@ export function createTranslator(
   const writer = new ValueWriter(vocabulary);
   const sentences = new Sentences(notation, vocabulary, writer);
 
-  const findWrongResult = (): WrongResult | undefined => {
-    try {
-      return control('find_wrong_result', Object.values(starter ?? files)) as WrongResult | undefined;
-    } catch {
-      return undefined; // The interpreter has stopped, or a value's `__repr__` has raised: the failure stays as it is.
-    }
-  };
+  // If the interpreter has stopped, or a value's `__repr__` raises, the failure stays as it is.
+  const findWrongResult = (): WrongResult | undefined =>
+    orUndefined(() => control('find_wrong_result', Object.values(starter ?? files)) as WrongResult);
 
   const wording: PythonWording = {
     value: (value) => writer.line(value),
@@ -81,5 +78,5 @@ export function createTranslator(
 export function locate(failure: Failure, files: Files): Failure {
   const file = failure.location?.file.replace(`${workspaceDir}/`, '') ?? '';
   const location = failure.location && Object.hasOwn(files, file) ? { ...failure.location, file } : undefined;
-  return { ...failure, location: location };
+  return { ...failure, location };
 }
