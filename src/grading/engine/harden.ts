@@ -48,18 +48,8 @@ export const functionKinds = [function () {}, function* () {}, async function ()
 function guardConstructor(prototype: object, roots: unknown[]): void {
   const { constructor } = prototype;
   roots.push(constructor);
-  Reflect.defineProperty(prototype, 'constructor', {
-    get: () => (isConfined ? undefined : constructor),
-    set(this: object, value: unknown) {
-      if (this === prototype) throw new TypeError("Cannot assign to read only property 'constructor'");
-      Reflect.defineProperty(this, 'constructor', {
-        value,
-        writable: true,
-        enumerable: true,
-        configurable: true,
-      });
-    },
-  });
+  const get = (): unknown => (isConfined ? undefined : constructor);
+  Reflect.defineProperty(prototype, 'constructor', overridableAccessor(prototype, 'constructor', get));
 }
 
 /** The globals that a suite may rely on: those of ECMAScript, and the web APIs that every runtime has. */
@@ -123,19 +113,22 @@ function enableOverride(prototype: object, roots: unknown[]): void {
     Reflect.defineProperty(prototype, key, {
       configurable: false,
       enumerable: descriptor.enumerable ?? false,
-      get: () => value,
-      set(this: object, next: unknown) {
-        if (this === prototype) throw new TypeError(`Cannot assign to read only property '${String(key)}'`);
-        Reflect.defineProperty(this, key, {
-          value: next,
-          writable: true,
-          enumerable: true,
-          configurable: true,
-        });
-      },
+      ...overridableAccessor(prototype, key, () => value),
     });
   }
 }
+
+const overridableAccessor = (
+  prototype: object,
+  key: PropertyKey,
+  get: () => unknown,
+): PropertyDescriptor => ({
+  get,
+  set(this: object, value: unknown) {
+    if (this === prototype) throw new TypeError(`Cannot assign to read only property '${String(key)}'`);
+    Reflect.defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
+  },
+});
 
 /** Freezes a module that suites share with learner code. It leaves the built-ins, which a WebContainer must not freeze. */
 export function freezeLibrary<T>(exports: T): T {
