@@ -1,5 +1,6 @@
 /** Converts between plain data and `Request` and `Response` objects. */
 import type { HttpRequest, HttpResponse } from '../../../shared/domain/http.ts';
+import { concat } from '../imports/buffer-shim.ts';
 
 /** Only this much of a body is passed on as text; the request console shows no more. */
 const maxBodyBytes = 1_000_000;
@@ -35,11 +36,5 @@ export function readBody(bytes: Uint8Array): Pick<HttpResponse, 'body' | 'bytes'
 export async function readAll(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array<ArrayBuffer>> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of stream) chunks.push(chunk);
-  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    bytes.set(chunk, at);
-    at += chunk.length;
-  }
-  return bytes;
+  return concat(chunks);
 }

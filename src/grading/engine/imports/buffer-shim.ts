@@ -8,7 +8,7 @@ const bytesOf = (value: string | ArrayBuffer | ArrayBufferView): Uint8Array => {
   return new Uint8Array(view.buffer, view.byteOffset, view.byteLength).slice();
 };
 
-function concat(parts: readonly Uint8Array[]): Uint8Array {
+export function concat(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const part of parts) {
