@@ -3,7 +3,7 @@ import { createConsole } from './console.ts';
 
 function printed(data: unknown, columns?: string[]): string[] {
   const texts: string[] = [];
-  createConsole((_level, text) => texts.push(text)).table(data, columns);
+  createConsole(({ text }) => texts.push(text)).table(data, columns);
   return texts.flatMap((text) => text.split('\n'));
 }
 
@@ -42,7 +42,7 @@ test('a long table says how many rows it has', () => {
 
 test('the further arguments of forEach are not taken for a chart', () => {
   const tables: unknown[] = [];
-  const { table } = createConsole((_level, _text, data) => tables.push(data));
+  const { table } = createConsole((line) => tables.push(line.table));
   Reflect.apply(table, undefined, [[{ a: 1 }], 0, [() => 1]]);
   expect(tables).toEqual([{ heads: ['a'], rows: [[1]], rowCount: 1 }]);
 });

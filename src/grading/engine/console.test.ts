@@ -15,7 +15,7 @@ it.each<unknown[]>([
   [],
 ])('prints as Node does, case %#', (...args) => {
   const lines: string[] = [];
-  createConsole((_level, text) => lines.push(text)).log(...args);
+  createConsole(({ text }) => lines.push(text)).log(...args);
   expect(lines).toEqual([format(...args)]);
 });
 
@@ -23,7 +23,7 @@ it('tells each test whose output it drops, once', () => {
   const lines: string[] = [];
   let test = 'first';
   const console = createConsole(
-    (_level, text) => lines.push(`${test}: ${text}`),
+    ({ text }) => lines.push(`${test}: ${text}`),
     () => test,
   );
   for (test of ['first', 'second']) for (let line = 1; line <= 3_000; line += 1) console.log(line);
@@ -36,7 +36,7 @@ it('tells each test whose output it drops, once', () => {
 
 function outputOf(use: (console: Console) => void): string[] {
   const lines: string[] = [];
-  use(createConsole((_level, text) => lines.push(text)));
+  use(createConsole(({ text }) => lines.push(text)));
   return lines;
 }
 

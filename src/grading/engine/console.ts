@@ -23,7 +23,7 @@ type Level = ConsoleLine['level'];
  * While a test's steps are recorded, only the recorder receives them.
  */
 export function createConsole(
-  emit: (level: Level, text: string, table?: PrintedTable) => void,
+  emit: (line: ConsoleLine) => void,
   currentTest: () => string | undefined = () => undefined,
   caseOutput: () => CaseOutput | undefined = () => undefined,
 ): Console {
@@ -46,14 +46,14 @@ export function createConsole(
     if (listener) return;
     traceLog(text);
     if (testCase.current.isRepeat) return;
-    const shown = clip(indent + text);
-    caseOutput()?.add({ level, text: shown, ...(table && { table }) });
+    const line = { level, text: clip(indent + text), ...(table && { table }) };
+    caseOutput()?.add(line);
     if (isMuted()) return;
     lines += 1;
     length += table ? JSON.stringify(table).length : text.length;
-    if (!isFull()) return emit(level, shown, table);
+    if (!isFull()) return emit(line);
     notified.add(currentTest());
-    emit('warn', truncationNotice);
+    emit({ level: 'warn', text: truncationNotice });
   };
   const write =
     (level: Level) =>

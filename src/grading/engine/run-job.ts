@@ -4,7 +4,7 @@ import { processError, setSafeTimers, startTests } from 'vitest/internal/browser
 import type { RunnerTestSuite } from 'vitest';
 import { edgeTag, javascriptTag } from '../../shared/domain/kata/core-tests.ts';
 import { isProgrammingError } from '../../shared/domain/programming-error.ts';
-import type { Failure } from '../../shared/domain/report.ts';
+import type { ConsoleLine, Failure } from '../../shared/domain/report.ts';
 import { chosenSeed } from '../../kit/chosen-seed.ts';
 import { earlyFailureHook } from '../../kit/stories/early-failure.ts';
 import type { EarlyFailure } from '../../kit/stories/early-failure.ts';
@@ -84,20 +84,12 @@ export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
   // A property reports each smaller case, so only a failure that brings its own trace gets details here.
   earlyFailureHook.onFailure = ({ trace, ...failure }) =>
     emitEarlyFailures([{ ...earlyFailure(failure, sources), ...(trace && detailsOf({ trace }, true)) }]);
-  const console = createConsole(
-    (level, text, table) => {
-      const line = {
-        level,
-        text,
-        ...(table && { table }),
-        stage: stage?.id ?? '',
-        ...(stage?.currentTest !== undefined && { test: stage.currentTest }),
-      };
-      host.emit({ type: 'console', line });
-    },
-    () => stage?.currentTest,
-    caseOutput.current,
-  );
+  const emitLine = (line: ConsoleLine): void => {
+    const test = stage?.currentTest;
+    const place = { stage: stage?.id ?? '', ...(test !== undefined && { test }) };
+    host.emit({ type: 'console', line: { ...line, ...place } });
+  };
+  const console = createConsole(emitLine, () => stage?.currentTest, caseOutput.current);
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   const trustedCode = [...job.stages.map(({ code }) => code), job.scripts?.packages ?? ''];
   host.harden(trustedCode.some((code) => usesFetchTypes.test(code)));

@@ -48,9 +48,7 @@ export interface Sandbox {
 export async function prepareSandbox(job: ServeJob, host: EngineHost<ServeEvent>): Promise<Sandbox> {
   const sandbox: Sandbox = { job, host };
   host.onUnhandledError((error) => host.emit({ type: 'stray', failure: describeError(error, sandbox) }));
-  const console = createConsole((level, text, table) =>
-    host.emit({ type: 'console', line: { level, text, ...(table && { table }) } }),
-  );
+  const console = createConsole((line) => host.emit({ type: 'console', line }));
   Object.defineProperty(globalThis, 'console', { value: console, writable: true, configurable: true });
   host.harden(true);
   if (!job.python) return sandbox;
