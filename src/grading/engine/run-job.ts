@@ -86,7 +86,7 @@ export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
     emitEarlyFailures([{ ...earlyFailure(failure, sources), ...(trace && detailsOf({ trace }, true)) }]);
   const emitLine = (line: ConsoleLine): void => {
     const test = stage?.currentTest;
-    const place = { stage: stage?.id ?? '', ...(test !== undefined && { test }) };
+    const place = { stage: stage?.suite.id ?? '', ...(test !== undefined && { test }) };
     host.emit({ type: 'console', line: { ...line, ...place } });
   };
   const console = createConsole(emitLine, () => stage?.currentTest, caseOutput.current);
@@ -178,10 +178,8 @@ function prepareStage(
   hiddenSimulationHook.run = (test, schedule) =>
     runHiddenSimulation(plain, job.hiddenSuites ?? [], test, schedule);
   const stage: StageRun = {
-    id: suite.id,
-    path: suite.path,
-    isOwn: suite.own === true,
-    samples: suite.samples,
+    job,
+    suite,
     load: () => {
       resetNodeGlobals(libraries, { NODE_ENV: 'test' });
       python?.startStage(suite.id);
@@ -190,12 +188,6 @@ function prepareStage(
       return useSnapshots(suite.path, snapshots);
     },
     config: provideState(job, suite),
-    decided: new Set(job.decided),
-    only: job.only,
-    first: job.first,
-    shrunk: job.shrunk,
-    endsAtMessageLoop: job.stopAtFailure && !job.everyStage,
-    endsAtOverflow: job.findsLoops && !job.everyStage,
     sources: sourcesOf(job),
     // Only edge tests are left out, so those for JavaScript are among them.
     leftOutTag: job.coreOnly ? edgeTag : python && javascriptTag,
@@ -231,15 +223,15 @@ function createRestarter(
 /** Resolves to whether the stage's core tests passed. */
 async function runStage(stage: StageRun): Promise<boolean> {
   const runner = createRunner(stage);
-  const start = runner.now();
-  const [file] = await startTests([stage.path], runner as unknown as Parameters<typeof startTests>[1]);
+  const start = now();
+  const [file] = await startTests([stage.suite.path], runner as unknown as Parameters<typeof startTests>[1]);
   await stage.host.settle();
   runner.reportRemaining();
   const errors = file ? suiteErrors(file) : [];
   const thrown = [...errors.map((error) => toFailure(error, stage.sources)), ...stage.unhandled.splice(0)];
   const failures = withMissingExport(thrown, stage);
   if (file?.tasks.length === 0 && failures.length === 0) failures.push(noTests);
-  stage.host.emit({ type: 'stage-finished', stage: stage.id, durationMs: runner.now() - start, failures });
+  stage.host.emit({ type: 'stage-finished', stage: stage.suite.id, durationMs: now() - start, failures });
   return runner.hasPassedCore() && failures.length === 0;
 }
 

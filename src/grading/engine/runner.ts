@@ -6,7 +6,7 @@ import { stagesOfSamples, type SampleFile } from '../../shared/domain/kata/sampl
 import type { Failure, TestOutcome, TestRef } from '../../shared/domain/report.ts';
 import { testCase } from '../../kit/stories/test-case.ts';
 import { wording } from '../../kit/stories/wording.ts';
-import type { Job } from '../core/runtime.ts';
+import type { Job, StageSuite } from '../core/runtime.ts';
 import type { FailureDetails } from './failures/failure-details.ts';
 import type { EngineHost } from './host.ts';
 import { toFailure } from './failures/failure.ts';
@@ -15,22 +15,11 @@ import type { RunnerConfig } from './vitest-state.ts';
 
 /** The state of a running stage. */
 export interface StageRun {
-  id: string;
-  path: string;
-  /** Whether these are the learner's own tests. No others can skip themselves. */
-  isOwn: boolean;
-  samples?: SampleFile | undefined;
+  job: Job;
+  suite: StageSuite;
   load: () => void | Promise<void>;
   /** Vitest's configuration, which a suite can change. */
   config: RunnerConfig;
-  decided: ReadonlySet<string>;
-  only: string | null | undefined;
-  first?: readonly string[] | undefined;
-  shrunk?: Job['shrunk'];
-  /** Set unless the tests earn points one by one. After a message loop, each of the others could take as long. */
-  endsAtMessageLoop?: boolean;
-  /** The same for a loop that fills an array, which ends with an error after some seconds. */
-  endsAtOverflow?: boolean | undefined;
   /** Edge tests with this tag neither run nor count. */
   leftOutTag?: string | undefined;
   sources: Readonly<Record<string, string>>;
@@ -65,18 +54,16 @@ const messageLoop = {
 const watchdogLimit = (timeout: number): number =>
   timeout > 0 && timeout < Infinity ? timeout : Number.MAX_SAFE_INTEGER;
 
-const now = performance.now.bind(performance);
-
 /**
  * The `VitestRunner` for one stage. It emits each event to the host as it happens. Vitest's own runner provides a test's
  * context, clears mocks and counts assertions.
  */
 export function createRunner(stage: StageRun) {
-  const { config } = stage;
+  const { job, suite, config } = stage;
   const vitestRunner = new TestRunner(config);
   __vault['hookTimer'] = createHookTimer(stage.host);
   const ids = new Map<Task, string>();
-  const reported = new Set<string>(stage.decided);
+  const reported = new Set(job.decided);
   /** The core tests that this run has to pass. */
   const corePending = new Set<string>();
   let missingAtLoad: Error | undefined;
@@ -119,21 +106,21 @@ export function createRunner(stage: StageRun) {
       missingAtLoad = stage.missingExport;
       if (file && stage.leftOutTag) removeEdgeTests(file, stage.leftOutTag);
       if (file) moveEdgeTestsLast(file);
-      const all = file ? assignTestIds(stage.id, file, ids) : [];
-      if (file && stage.first) moveTestsFirst(file, stage.first, ids);
-      const selected = selectTests(all, stage.only);
-      const isNarrowed = selected.length > 0 || stage.only === null;
+      const all = file ? assignTestIds(suite.id, file, ids) : [];
+      if (file && job.first) moveTestsFirst(file, job.first, ids);
+      const selected = selectTests(all, job.only);
+      const isNarrowed = selected.length > 0 || job.only === null;
       const announced = selected.length > 0 ? selected : all;
-      const tests = stage.samples && !isNarrowed ? markSamples(all, stage.samples) : announced;
+      const tests = suite.samples && !isNarrowed ? markSamples(all, suite.samples) : announced;
       const waiting = tests.filter(({ isWaiting }) => isWaiting);
       const due = isNarrowed ? selected : tests.filter(({ isWaiting }) => !isWaiting);
       const dueIds = new Set(due.map(({ id }) => id));
       for (const [task, id] of ids) {
-        if (stage.decided.has(id) || !dueIds.has(id)) task.mode = 'skip';
+        if (reported.has(id) || !dueIds.has(id)) task.mode = 'skip';
         if (task.mode === 'run' && !isEdge(task)) corePending.add(id);
       }
       if (file && waiting.length > 0) skipIdleGroups(file);
-      stage.host.emit({ type: 'stage-started', stage: stage.id, tests });
+      stage.host.emit({ type: 'stage-started', stage: suite.id, tests });
       for (const { id, sampleStage } of waiting)
         finish(id, 'skipped', 0, [], { skipReason: `waits for stage ${String(sampleStage)}` });
     },
@@ -141,7 +128,7 @@ export function createRunner(stage: StageRun) {
       const id = ids.get(task);
       if (id === undefined || task.mode === 'skip' || task.mode === 'todo') return;
       stage.currentTest = id;
-      const shrunkSchedule = stage.shrunk?.test === id ? (stage.shrunk.schedule as Schedule) : undefined;
+      const shrunkSchedule = job.shrunk?.test === id ? (job.shrunk.schedule as Schedule) : undefined;
       testCase.current = { shrunkSchedule };
       startTimeLimit(id, task);
       stage.startTest?.(id);
@@ -181,7 +168,8 @@ export function createRunner(stage: StageRun) {
       stage.missingExport = missingAtLoad;
       stage.currentTest = undefined;
       const { skipReason } = task.meta as { skipReason?: unknown };
-      if (stage.isOwn && failures.length === 0 && typeof skipReason === 'string') {
+      // Only the learner's own tests can skip themselves.
+      if (suite.own && failures.length === 0 && typeof skipReason === 'string') {
         finish(id, 'skipped', task.result?.duration ?? 0, [], {
           skipReason: skipReason.slice(0, maxReasonLength),
         });
@@ -192,9 +180,10 @@ export function createRunner(stage: StageRun) {
       const { measurement } = testCase.current;
       const output = { ...(typeof value === 'string' && { value }), ...(measurement && { measurement }) };
       finish(id, outcomeOf(task, failures), task.result?.duration ?? 0, failures, output);
-      if (isMessageLoop && failures.length > 0 && stage.endsAtMessageLoop && !isEdge(task))
-        abandonRemaining();
-      if (failures[0]?.isDataOverflow && stage.endsAtOverflow && !isEdge(task)) abandonRemaining();
+      // After a message loop, or a loop that fills an array, each of the other tests could take as long.
+      const endsAtMessageLoop = job.stopAtFailure && isMessageLoop && failures.length > 0;
+      const endsAtOverflow = job.findsLoops && failures[0]?.isDataOverflow;
+      if ((endsAtMessageLoop || endsAtOverflow) && !job.everyStage && !isEdge(task)) abandonRemaining();
     },
     /** Reports the tests that Vitest called no hook for: skipped tests, and all tests after a failed hook. */
     reportRemaining(): void {
@@ -205,7 +194,6 @@ export function createRunner(stage: StageRun) {
     },
     /** Whether every core test that was to run has passed. */
     hasPassedCore: (): boolean => corePending.size === 0,
-    now,
   };
 }
 
@@ -233,7 +221,7 @@ function skipIdleGroups(suite: RunnerTestSuite): void {
 }
 
 /** The test with the ID `only`, or else the cases of a parametrised one, such as `test_size[1]`. */
-function selectTests(all: readonly TestRef[], only: StageRun['only']): TestRef[] {
+function selectTests(all: readonly TestRef[], only: Job['only']): TestRef[] {
   const exact = all.filter(({ id }) => id === only);
   return !only || exact.length > 0 ? exact : all.filter(({ id }) => id.startsWith(`${only}[`));
 }
