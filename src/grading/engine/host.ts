@@ -18,11 +18,9 @@ export interface PythonSession {
   /** Whether the interpreter has ended, so that no further stage can run. */
   hasCrashed(): boolean;
   startTest(id: string): void;
-  /** Must see every event. Replaces the failures of a test whose call had to be stopped. */
-  amend(event: EngineEvent): EngineEvent;
   /** Returns the failures that the test itself cannot see. */
   finishTest(): Failure[];
-  /** Translates an event's titles, and locates its failures in the Python files. */
+  /** Must see every event. Translates its titles, locates its failures, and replaces those after a stopped call. */
   translate(event: EngineEvent): EngineEvent;
   /** Locates one failure in the Python files. */
   locate(failure: Failure): Failure;

@@ -62,7 +62,7 @@ export async function runJob(job: Job, bareHost: EngineHost): Promise<void> {
     emit(event) {
       recorder?.observe(event);
       loops.observe(event);
-      sandbox.emit(python?.amend(python.translate(event)) ?? event);
+      sandbox.emit(python?.translate(event) ?? event);
     },
   };
   const sources = sourcesOf(job);

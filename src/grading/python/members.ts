@@ -1,4 +1,4 @@
-/** What a suite sees of Python's modules and objects. */
+/** What a suite sees of Python's objects. */
 
 /** The name of a Python class, its methods and its other attributes. */
 export type Shape = [name: string, methods: string[], properties: string[]];
@@ -38,8 +38,3 @@ export function standInClass(shape: Shape, call: CallMember): new () => object {
     });
   return Class;
 }
-
-export const standInModule = (
-  bridge: { control(name: string, path: string): unknown },
-  path: string,
-): unknown => bridge.control('exports_of', path);

@@ -1,4 +1,4 @@
-import type { Files } from '../../shared/domain/files.ts';
+import { filterFiles, type Files } from '../../shared/domain/files.ts';
 import { isGeneratedPath } from '../../shared/domain/kata/folder.ts';
 import type { Kata } from '../../shared/domain/kata/kata.ts';
 import type { GradeRequest, PythonJob, Runtime, StageSuite } from '../core/runtime.ts';
@@ -30,7 +30,6 @@ export function pythonRequest(
   { files, stages, limits, ...rest }: GradeRequest,
   pythonStarter?: Files,
 ): GradeRequest {
-  const own = ownFiles(files);
   const standIns = (declared?.replaces ?? []).map((path) => [
     path,
     `module.exports = require('${pythonPackage}').exportsOf('${pythonPath(path)}');`,
@@ -41,12 +40,7 @@ export function pythonRequest(
   return {
     ...rest,
     files: { ...imported, ...Object.fromEntries(suites) },
-    python: {
-      files: Object.fromEntries(own),
-      starter: pythonStarter && Object.fromEntries(ownFiles(pythonStarter)),
-      declared,
-      callMs,
-    },
+    python: { files: ownFiles(files), starter: pythonStarter && ownFiles(pythonStarter), declared, callMs },
     program: program && { kata: slug, declared: program },
     stages: stages.map((stage) =>
       stage.own ? { ...stage, path: suitePath(stage.path) } : hiddenSuite(stage),
@@ -100,8 +94,8 @@ function register([title, ...inner], run) {
 }
 for (const [titles, run] of require('${pythonPackage}').testsIn(${JSON.stringify(testFile)})) register(titles, run);`;
 
-const ownFiles = (files: Files): [string, string][] =>
-  Object.entries(files).filter(([path]) => path.endsWith('.py') && !isGeneratedPath(path));
+const ownFiles = (files: Files): Files =>
+  filterFiles(files, (path) => path.endsWith('.py') && !isGeneratedPath(path));
 
 const hiddenSuite = (stage: StageSuite): StageSuite => ({
   ...stage,

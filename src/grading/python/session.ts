@@ -16,7 +16,6 @@ import { createPytestSyntax } from './copy/pytest-syntax.ts';
 import { Entropy } from './entropy.ts';
 import { loadInterpreter } from './interpreter.ts';
 import type { LongCalls } from './long-calls.ts';
-import { standInModule } from './members.ts';
 import { createNodeChannel } from './node-channel.ts';
 import { splitPack } from './pack.ts';
 import { pythonPackage } from './request.ts';
@@ -112,7 +111,7 @@ export function startPython(
   const { sentences, translate } = translator;
   const python = {
     sentences,
-    exportsOf: (path: string) => standInModule(bridge, path),
+    exportsOf: (path: string) => bridge.control('exports_of', path),
     testsIn: (path: string) => bridge.control('tests_in', path),
   };
   return {
@@ -135,7 +134,6 @@ export function startPython(
       isInTest = true;
     },
     hasCrashed: () => tryControl('end_line') !== undefined,
-    amend,
     finishTest() {
       isInTest = false; // The check for determinism repeats the nodes' turns.
       const crash = tryControl('end_line');
@@ -143,7 +141,7 @@ export function startPython(
       const failures = program?.finishTest() ?? [];
       return calls.failure ? [calls.failure] : failures;
     },
-    translate,
+    translate: (event) => amend(translate(event)),
     locate: (failure) => locate(failure, files),
   };
 }

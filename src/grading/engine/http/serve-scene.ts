@@ -69,7 +69,7 @@ function finishPython(python: PythonSession, thrown: Failure | undefined): Failu
   const failures = [...python.finishTest(), ...(thrown ? [thrown] : [])];
   const outcome = failures.length > 0 ? 'failed' : 'passed';
   const finished: EngineEvent = { type: 'test-finished', id: playId, outcome, durationMs: 0, failures };
-  const amended = python.amend(python.translate(finished));
+  const amended = python.translate(finished);
   python.releaseStage();
   return 'failures' in amended ? amended.failures[0] : undefined;
 }
