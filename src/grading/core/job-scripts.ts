@@ -3,8 +3,6 @@ import { nodeModuleNames } from '../node-modules/names.ts';
 import type { Exit, Job, JobScripts, Runtime } from './runtime.ts';
 import type { ServeJob, ServerRuntime } from './serve-protocol.ts';
 
-export type { JobScripts };
-
 type AnyJob = Job | ServeJob;
 type Attempt<Input, Listener> = (job: Input, onEvent: Listener, signal: AbortSignal) => Promise<Exit>;
 

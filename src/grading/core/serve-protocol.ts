@@ -1,23 +1,15 @@
 import type { Files } from '../../shared/domain/files.ts';
-import type { RuntimeName, Limits } from '../../shared/domain/kata/kata.ts';
+import type { RuntimeName } from '../../shared/domain/kata/kata.ts';
 import type { HttpRequest, HttpResponse } from '../../shared/domain/http.ts';
 import type { ConsoleLine, Failure } from '../../shared/domain/report.ts';
-import type { Exit, Job, JobScripts, PythonJob } from './runtime.ts';
+import type { Exit, Job } from './runtime.ts';
 
 /** The engine's input for running a learner's server. Plain data, sent through `postMessage` or a pipe. */
-export interface ServeJob {
-  /** The submission compiled to CommonJS: path to code. */
-  modules: Record<string, string>;
-  scripts?: JobScripts | undefined;
-  /** Set if `modules` are stand-ins for Python files. */
-  python?: PythonJob | undefined;
+export interface ServeJob extends Pick<Job, 'modules' | 'scripts' | 'python' | 'program' | 'limits'> {
   /** CommonJS that exports `serve`; see `runner/loaders/bundles/kata-scripts.ts`. */
   serve: string;
   /** `serve` is then a live figure's scene, which exports `play`. Only a Worker serves scenes. */
   isScene?: boolean | undefined;
-  /** Set if `modules` are stand-ins for the nodes of a program in Python. */
-  program?: Job['program'];
-  limits: Limits;
   /** Over real HTTP, the first port to try (default: 3000). With 0, the system chooses one. */
   port?: number;
   /** The port then accepts only the requests that arrive as messages. */

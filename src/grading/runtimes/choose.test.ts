@@ -13,7 +13,7 @@ const container = (status: BootStatus, hasShell = false) => ({
   status: () => status,
   runtime: () => (status.state === 'ready' ? runtime('webcontainer') : undefined),
 });
-const failed = { state: 'failed', problem: 'unreachable', reason: 'no network', canRetry: true } as const;
+const failed = { state: 'failed', reason: 'no network', canRetry: true } as const;
 
 it.each([
   ['auto', { state: 'ready' }, 'webcontainer', undefined],

@@ -49,14 +49,11 @@ it('reports why it failed, and can be restarted', async () => {
   calls[0]?.reject(new BootError('unreachable'));
   await settled();
   const reason = expect.stringContaining('could not be reached') as string;
-  expect(boot.status()).toEqual({ state: 'failed', problem: 'unreachable', reason, canRetry: true });
+  expect(boot.status()).toEqual({ state: 'failed', reason, canRetry: true });
   boot.start();
   calls[1]?.reject(new Error('out of cookies'));
   await settled();
-  expect(boot.status()).toMatchObject({
-    problem: 'refused',
-    reason: expect.stringContaining('out of cookies'),
-  });
+  expect(boot.status()).toMatchObject({ reason: expect.stringContaining('out of cookies') });
   expect(states).toEqual(['booting', 'failed', 'booting', 'failed']);
 });
 

@@ -1,5 +1,5 @@
 import { fetchingNodeModules, type NodeModulesSource } from '../fetch-node-modules.ts';
-import { toBootError, toHostError, type BootProblem } from './boot-error.ts';
+import { toBootError, toHostError } from './boot-error.ts';
 import { bootWebContainer, type BootedContainer, type BootOptions } from './boot.ts';
 import { createWebContainerRuntime, type WebContainerRuntime } from './runtime.ts';
 import { runSmokeTest } from './smoke-test.ts';
@@ -11,7 +11,6 @@ import { runSmokeTest } from './smoke-test.ts';
 export interface BootStatus {
   state: 'off' | 'booting' | 'ready' | 'failed';
   gradingProblem?: string | undefined;
-  problem?: BootProblem;
   reason?: string;
   /** Whether another boot can succeed without reloading the page. */
   canRetry?: boolean;
@@ -58,8 +57,8 @@ export function createWebContainerBoot(
     const fail = (error: unknown): void => {
       if (controller.signal.aborted) return;
       close();
-      const { problem, message: reason, canRetry } = toBootError(error);
-      setStatus({ state: 'failed', problem, reason, canRetry });
+      const { message: reason, canRetry } = toBootError(error);
+      setStatus({ state: 'failed', reason, canRetry });
     };
     setStatus({ state: 'booting' });
     boot(options).then(async (container) => {
