@@ -34,6 +34,13 @@ export interface Server {
   stop(): Promise<void>;
 }
 
+interface PendingRequest {
+  message: ServeMessage;
+  /** When the request was made or when the server became ready, whichever was later. */
+  since: number;
+  resolve: (result: RequestResult) => void;
+}
+
 /** The limit for starting the sandbox and loading the files, with room for a slow machine. */
 const loadMs = 10_000;
 /** For Python, and for a scene, whose start runs none of the learner's code. */
@@ -46,173 +53,151 @@ const graceMs = 1_000;
  * blocks the event loop for longer, the whole sandbox is destroyed.
  */
 export function startServer(
-  options: ServerOptions,
+  given: ServerOptions,
   runtime: ServerRuntime,
   notify: (notification: ServerNotification) => void,
 ): Server {
-  const server = new SupervisedServer(options, runtime, notify);
-  const exited = server.start();
-  return {
-    send: (request) => server.send((id) => ({ type: 'request', id, request })),
-    play: (input) => server.send((id) => ({ type: 'play', id, input })),
-    stop() {
-      server.finish(stoppedFailure, false);
-      return exited;
-    },
-  };
-}
-
-interface PendingRequest {
-  message: ServeMessage;
-  /** When the request was made or when the server became ready, whichever was later. */
-  since: number;
-  settle: (result: RequestResult) => void;
-}
-
-class SupervisedServer {
-  #options: ServerOptions;
-  readonly #runtime: ServerRuntime;
-  readonly #notify: (notification: ServerNotification) => void;
-  readonly #controller = new AbortController();
-  readonly #pending = new Map<number, PendingRequest>();
-  #post: (message: ServeMessage) => void = () => undefined;
-  #baseUrl = '';
-  #isReady = false;
-  #endFailure: Failure | undefined;
-  #lines: ConsoleLine[] = [];
-  #stopTimer: () => void = () => undefined;
-  #timedRequest: PendingRequest | undefined;
-  #lastId = 0;
-
-  constructor(
-    options: ServerOptions,
-    runtime: ServerRuntime,
-    notify: (notification: ServerNotification) => void,
-  ) {
-    this.#options = options;
-    this.#runtime = runtime;
-    this.#notify = notify;
-  }
+  const controller = new AbortController();
+  const pending = new Map<number, PendingRequest>();
+  let options = given;
+  let post: (message: ServeMessage) => void = () => undefined;
+  let baseUrl = '';
+  let isReady = false;
+  let endFailure: Failure | undefined;
+  let lines: ConsoleLine[] = [];
+  let stopTimer: () => void = () => undefined;
+  let timedRequest: PendingRequest | undefined;
+  let lastId = 0;
 
   /** Resolves when the server's sandbox is gone. */
-  async start(): Promise<void> {
+  async function start(): Promise<void> {
     try {
-      if (this.#runtime.prepareServer) this.#options = await this.#runtime.prepareServer(this.#options);
+      if (runtime.prepareServer) options = await runtime.prepareServer(options);
     } catch (error) {
-      this.finish({ kind: 'crash', message: (error as Error).message });
+      finish({ kind: 'crash', message: (error as Error).message });
     }
-    if (!this.#endFailure) await this.#run(this.#options);
+    if (!endFailure) await run(options);
   }
 
-  async #run({ files, ...options }: ServerOptions): Promise<void> {
+  async function run({ files, ...rest }: ServerOptions): Promise<void> {
     const compiled = compileFiles(files);
-    if ('failure' in compiled) return this.finish(compiled.failure);
-    const { python, isScene } = options;
+    if ('failure' in compiled) return finish(compiled.failure);
+    const { python, isScene } = rest;
     const limitMs = python || isScene ? longLoadMs : loadMs;
     const tooSlow = isScene ? sceneCrash('the sandbox did not start in time') : loadTimeoutFailure(limitMs);
-    this.#stopTimer = setSuspendAwareTimeout(() => this.finish(tooSlow), limitMs);
+    stopTimer = setSuspendAwareTimeout(() => finish(tooSlow), limitMs);
     const modules = isScene ? mapFiles(compiled.modules, withoutDebuggerStatements) : compiled.modules;
-    const job = { ...options, modules };
+    const job = { ...rest, modules };
     const onEvent = (event: ServeEvent, send: (message: ServeMessage) => void): void => {
-      this.#post = send;
+      post = send;
       const failure =
         'failure' in event && event.failure && withSourceColumn(event.failure, files, compiled.modules);
-      if (!this.#endFailure) this.#onEvent({ ...event, ...(failure && { failure }) });
+      if (!endFailure) handle({ ...event, ...(failure && { failure }) });
     };
-    const exit = await this.#runtime.serve(job, onEvent, this.#controller.signal);
+    const exit = await runtime.serve(job, onEvent, controller.signal);
     const reason = exit.how === 'died' ? exit.reason : 'the process exited';
-    this.finish(isScene ? sceneCrash(reason) : crashFailure(reason));
+    finish(isScene ? sceneCrash(reason) : crashFailure(reason));
   }
 
-  send(toMessage: (id: number) => ServeMessage): Promise<RequestResult> {
-    if (this.#endFailure) return Promise.resolve({ failure: this.#endFailure, durationMs: 0, lines: [] });
-    this.#lastId += 1;
-    const id = this.#lastId;
+  function enqueue(toMessage: (id: number) => ServeMessage): Promise<RequestResult> {
+    if (endFailure) return Promise.resolve({ failure: endFailure, durationMs: 0, lines: [] });
+    lastId += 1;
+    const id = lastId;
     const message = toMessage(id);
-    return new Promise((settle) => {
-      this.#pending.set(id, { message, since: performance.now(), settle });
-      if (!this.#isReady) return;
-      this.#post(message);
-      this.#timeOldestRequest();
+    return new Promise((resolve) => {
+      pending.set(id, { message, since: performance.now(), resolve });
+      if (!isReady) return;
+      post(message);
+      timeOldestRequest();
     });
   }
 
-  finish(failure: Failure, shouldNotify = true): void {
-    if (this.#endFailure) return;
-    this.#endFailure = failure;
-    this.#stopTimer();
-    this.#controller.abort();
-    for (const [id, { since }] of [...this.#pending])
-      this.#settle(id, { failure, durationMs: performance.now() - since });
-    if (shouldNotify) this.#notify({ type: 'ended', failure });
+  function finish(failure: Failure, shouldNotify = true): void {
+    if (endFailure) return;
+    endFailure = failure;
+    stopTimer();
+    controller.abort();
+    for (const [id, { since }] of [...pending])
+      settle(id, { failure, durationMs: performance.now() - since });
+    if (shouldNotify) notify({ type: 'ended', failure });
   }
 
-  #onEvent(event: ServeEvent): void {
+  function handle(event: ServeEvent): void {
     switch (event.type) {
       case 'listening':
-        return void this.#open(event.port);
+        return void open(event.port);
       case 'ready':
-        return this.#becomeReady();
+        return becomeReady();
       case 'unready':
-        return this.finish(event.failure);
+        return finish(event.failure);
       case 'console':
-        return void this.#lines.push(event.line);
+        return void lines.push(event.line);
       case 'stray':
-        return this.#notify(event);
+        return notify(event);
       case 'answered':
-        this.#settle(event.id, event);
-        return this.#timeOldestRequest();
+        settle(event.id, event);
+        return timeOldestRequest();
     }
   }
 
-  async #open(port: number | undefined): Promise<void> {
+  async function open(port: number | undefined): Promise<void> {
     try {
-      this.#baseUrl = await this.#runtime.address(port);
-      this.#post({ type: 'open', baseUrl: this.#baseUrl });
+      baseUrl = await runtime.address(port);
+      post({ type: 'open', baseUrl });
     } catch (error) {
-      this.finish(crashFailure((error as Error).message));
+      finish(crashFailure((error as Error).message));
     }
   }
 
-  #becomeReady(): void {
-    this.#isReady = true;
-    this.#notify({ type: 'ready', baseUrl: this.#baseUrl });
-    for (const pending of this.#pending.values()) {
-      pending.since = performance.now();
-      this.#post(pending.message);
+  function becomeReady(): void {
+    isReady = true;
+    notify({ type: 'ready', baseUrl });
+    for (const request of pending.values()) {
+      request.since = performance.now();
+      post(request.message);
     }
-    this.#timeOldestRequest();
+    timeOldestRequest();
   }
 
   /** Times the oldest pending request, from the moment it became the oldest. */
-  #timeOldestRequest(): void {
-    const [oldest] = this.#pending.values();
-    if (oldest && oldest === this.#timedRequest) return;
-    this.#timedRequest = oldest;
-    this.#stopTimer();
-    if (oldest) this.#stopTimer = this.#options.isScene ? this.#timePlay() : this.#timeHandler();
+  function timeOldestRequest(): void {
+    const [oldest] = pending.values();
+    if (oldest && oldest === timedRequest) return;
+    timedRequest = oldest;
+    stopTimer();
+    if (oldest) stopTimer = options.isScene ? timePlay() : timeHandler();
   }
 
-  #timeHandler(): () => void {
-    const { testMs } = this.#options.limits;
-    return setSuspendAwareTimeout(() => this.finish(loopFailure(testMs)), testMs + graceMs);
+  function timeHandler(): () => void {
+    const { testMs } = options.limits;
+    return setSuspendAwareTimeout(() => finish(loopFailure(testMs)), testMs + graceMs);
   }
 
   /** A play may compute as much as a test, so it too gets longer on a slow or busy machine. */
-  #timePlay(): () => void {
-    const { limits } = this.#options;
+  function timePlay(): () => void {
+    const { limits } = options;
     const why = 'The usual cause is an infinite loop, or an `await` that never finishes.';
-    const onOverrun = (): void => this.finish({ ...sceneTimeout(limits.testMs), why });
+    const onOverrun = (): void => finish({ ...sceneTimeout(limits.testMs), why });
     const watchdog = startWatchdog({ limits }, { slowdown: 1, spentMs: new Map() }, undefined, onOverrun);
     watchdog.observe({ type: 'test-started', id: 'play', limitMs: limits.testMs });
     return watchdog.stop;
   }
 
-  #settle(id: number, result: Omit<RequestResult, 'lines'>): void {
-    this.#pending.get(id)?.settle({ ...result, lines: this.#lines });
-    this.#pending.delete(id);
-    this.#lines = [];
+  function settle(id: number, result: Omit<RequestResult, 'lines'>): void {
+    pending.get(id)?.resolve({ ...result, lines });
+    pending.delete(id);
+    lines = [];
   }
+
+  const exited = start();
+  return {
+    send: (request) => enqueue((id) => ({ type: 'request', id, request })),
+    play: (input) => enqueue((id) => ({ type: 'play', id, input })),
+    stop() {
+      finish(stoppedFailure, false);
+      return exited;
+    },
+  };
 }
 
 const loopFailure = (ms: number): Failure => ({
