@@ -174,34 +174,25 @@ interface Operation {
 function perform({ target, name, args: given, kind, run }: Operation): unknown {
   const recording = currentRecording();
   const args = given?.map((arg) => toCode(arg)) ?? [];
+  const runNested = (): unknown => nested(() => run(args));
   if (given && recording.refs.has(target)) runningCallback?.nestedCalls.add(name);
   const node = nodes.get(target);
   const isStep = depth === 0 && recording.steps.length < maxSteps;
-  if (node ? handlers.has(name) : !isStep) return toSuite(nested(() => run(args)));
+  if (node ? handlers.has(name) : !isStep) return toSuite(runNested());
   const env = args.find(isEnv);
   if (env) recording.refs.set(env, 'env');
   const subject = node ? `world.node(${recording.codeOf(node.id) ?? ''})` : recording.refOf(target);
   const text = subject && recording.syntax.use(recording, subject, { kind, name, args });
-  if (env)
-    return toSuite(
-      addNode(
-        env.id,
-        text,
-        nested(() => run(args)),
-      ),
-    );
+  if (env) return toSuite(addNode(env.id, text, runNested()));
   if (node) {
-    const value = nested(() => run(args));
+    const value = runNested();
     if (text !== undefined) node.cluster.queries.set(text, snapshotOf(value));
     return toSuite(value);
   }
   const step = recording.addStep(name, text);
   if (text === undefined) step.objects = recording.objectsIn([target, ...args]);
   try {
-    return finish(
-      step,
-      nested(() => run(args)),
-    );
+    return finish(step, runNested());
   } catch (error) {
     step.outcome = { error };
     throw error;
