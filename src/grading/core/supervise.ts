@@ -1,13 +1,6 @@
 import { coreState } from '../../shared/domain/kata/core-tests.ts';
 import type { Limits } from '../../shared/domain/kata/kata.ts';
-import type {
-  Failure,
-  Report,
-  SourceLocation,
-  StageReport,
-  TestRef,
-  TestReport,
-} from '../../shared/domain/report.ts';
+import type { Failure, Report, SourceLocation, StageReport, TestReport } from '../../shared/domain/report.ts';
 import type { EngineEvent, ReportEvent } from './events.ts';
 import { FailureOutput } from './failure-output.ts';
 import {
@@ -226,7 +219,7 @@ function recordInterruption(
   if (test && hasPendingTests && !isStageOverrun && !isStuckCall && !isLast) return;
   const id = stage?.id ?? nextStage(job, report);
   if (id === undefined) return;
-  if (!stage) emit({ type: 'stage-started', stage: id, tests: [] satisfies TestRef[] });
+  if (!stage) emit({ type: 'stage-started', stage: id, tests: [] });
   // A failure of the stage as a whole would also fail its core tests, which an edge test must not do.
   const isTestToBlame = test !== undefined && (!isStageOverrun || test.edge === true);
   const durationMs = Math.max(end.afterMs, timing.spentMs.get(id) ?? 0);
