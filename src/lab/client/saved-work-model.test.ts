@@ -15,7 +15,7 @@ import { corePasses } from '../../shared/browser/storage/passes.ts';
 import { replaceEdit, versionsOf } from '../../shared/browser/storage/progress/cell-versions.ts';
 import { editOf, saveEdit } from '../../shared/browser/storage/progress/cells.ts';
 import { designsSlug } from '../../shared/browser/storage/records.ts';
-import { memoryStorage } from '../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../shared/browser/storage/memory-storage.ts';
 import { parseOwnDesign, starterDesign } from './editor/sheet/open-sheets.ts';
 import { emptySheet, serialiseSheet } from './editor/sheet/sheet.ts';
 import { openTab, slug, type Tab } from './saved-work-fixture.ts';

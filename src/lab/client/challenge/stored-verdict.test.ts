@@ -6,7 +6,7 @@ import type { WorkspaceStore } from '../../../shared/browser/storage/database/st
 import { exportAll, importAll } from '../../../shared/browser/storage/export/export-import.ts';
 import { openJournal, tabJournal } from '../../../shared/browser/storage/journal.ts';
 import { emptyResults, type DesignVerdict } from '../../../shared/browser/storage/records.ts';
-import { memoryStorage } from '../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../shared/browser/storage/memory-storage.ts';
 import { loadChallenge } from '../../loaders/challenges.ts';
 import { judgeIdOf } from '../../loaders/judge-id.ts';
 import { challengeWithHandlers } from '../../challenge/challenge-fixture.ts';

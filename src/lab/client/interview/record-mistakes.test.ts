@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openMistakesIn, recordChoice } from '../../../shared/browser/storage/progress/mistakes.ts';
-import { memoryStorage } from '../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../shared/browser/storage/memory-storage.ts';
 import { interviewId } from '../../../shared/domain/course/challenge.ts';
 import { challengeWithHandlers } from '../../challenge/challenge-fixture.ts';
 import { startAttempt, type ApproachRun, type Attempt } from '../../interview/attempt.ts';

@@ -2,7 +2,7 @@ import type { Files } from '../../domain/files.ts';
 import { codeJournal } from '../storage/journal.ts';
 import { memoryStore } from '../storage/database/store-fixture.ts';
 import type { WorkspaceStore } from '../storage/database/store.ts';
-import { memoryStorage } from '../storage/storage-fixture.ts';
+import { memoryStorage } from '../storage/memory-storage.ts';
 import { createAutosave, type Autosave } from './autosave.ts';
 import { createSession, recover } from './session.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { eraseInAllTabs, followErasures, onErased } from './erasure.ts';
-import { memoryStorage } from './storage-fixture.ts';
+import { memoryStorage } from './memory-storage.ts';
 import { textItem } from './stored-item.ts';
 
 const draft = textItem('request', 'cache');

@@ -6,7 +6,7 @@ import { createConnection } from './database/connection.ts';
 import { idbStore } from './database/idb-store.ts';
 import { moveRenamedRecords } from './database/renamed-records.ts';
 import { moveRenamedKeys } from './former-katas.ts';
-import { memoryStorage } from './storage-fixture.ts';
+import { memoryStorage } from './memory-storage.ts';
 
 const renames = new Map([['inbox', 'webhooks']]);
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { courseStorage } from './course-storage.ts';
 import { allUnsavedCode, codeJournal } from './journal.ts';
-import { memoryStorage } from './storage-fixture.ts';
+import { memoryStorage } from './memory-storage.ts';
 
 const code = (text: string) => ({ files: { 'a.ts': text }, base: 1, kataVersion: 1 });
 

@@ -37,20 +37,6 @@ export function openJournal(storage: KeyValueStorage, name: JournalName): Storag
   };
 }
 
-/** A journal that lasts as long as the page, for a browser that blocks all storage. */
-export function memoryJournal(): StorageJournal {
-  const texts = new Map<string, string>();
-  return {
-    read: (id) => texts.get(id) ?? null,
-    entries: () => [...texts].map(([id, text]) => ({ id, text })),
-    write(id, text) {
-      texts.set(id, text);
-      return true;
-    },
-    remove: (id) => void texts.delete(id),
-  };
-}
-
 /** A journal with one entry per tab, so that tabs that close together do not overwrite each other. */
 export interface TabJournal<T> {
   /** The entries of all tabs, open or closed. Reading does not remove them. */

@@ -19,7 +19,7 @@ import { exportAll, importAll, type LearnerStorage } from './export/export-impor
 import { corePasses } from './passes.ts';
 import { prepareStorage } from './prepare.ts';
 import type { WorkRecords } from './records.ts';
-import { memoryStorage } from './storage-fixture.ts';
+import { memoryStorage } from './memory-storage.ts';
 
 beforeEach(() => {
   vi.stubGlobal('indexedDB', new IDBFactory());

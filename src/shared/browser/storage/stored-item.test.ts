@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { availableLocalStorage } from './course-storage.ts';
-import { memoryStorage } from './storage-fixture.ts';
+import { memoryStorage } from './memory-storage.ts';
 import { browserKey } from './storage-names.ts';
 import { jsonItem, textItem } from './stored-item.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { recordChoice } from '../../../shared/browser/storage/progress/mistakes.ts';
 import { markRead } from '../../../shared/browser/storage/progress/read-marks.ts';
 import { emptyResults } from '../../../shared/browser/storage/records.ts';
-import { memoryStorage } from '../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../shared/browser/storage/memory-storage.ts';
 import { failedScenarios, weakTopics } from './weak-topics.ts';
 
 test('topics are ranked by their faults, and lead from questions to the lesson to the challenge', () => {

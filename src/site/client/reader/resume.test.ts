@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { nextToRead, resumePosition } from './resume.ts';
 import { savePosition } from '../../../shared/browser/storage/progress/positions.ts';
 import { markRead, markUnread } from '../../../shared/browser/storage/progress/read-marks.ts';
-import { memoryStorage } from '../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../shared/browser/storage/memory-storage.ts';
 
 const lessons = ['a/1', 'a/2', 'b/1', 'b/2'];
 const day = (date: number) => new Date(2026, 2, date);

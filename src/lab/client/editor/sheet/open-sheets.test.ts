@@ -3,7 +3,7 @@ import { openCode } from '../../../../shared/browser/autosave/code.ts';
 import { memoryStore } from '../../../../shared/browser/storage/database/store-fixture.ts';
 import { codeJournal } from '../../../../shared/browser/storage/journal.ts';
 import { designsSlug as slug } from '../../../../shared/browser/storage/records.ts';
-import { memoryStorage } from '../../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../../shared/browser/storage/memory-storage.ts';
 import type { Files } from '../../../../shared/domain/files.ts';
 import { listDesigns, openSheets } from './open-sheets.ts';
 import { emptySheet, serialiseSheet } from './sheet.ts';

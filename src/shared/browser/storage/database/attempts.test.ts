@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openJournal, tabJournal } from '../journal.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { resumeAttempts, suspendAttempts, timeLimitMs } from './attempts.ts';
 import { createConnection } from './connection.ts';
 import { idbStore } from './idb-store.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { openJournal, tabJournal } from '../journal.ts';
 import { retryingStore } from './retrying-store.ts';
 import { emptyResults } from '../records.ts';

@@ -4,7 +4,7 @@ import { recordMistake } from '../progress/mistakes.ts';
 import { saveAnswer } from '../progress/quiz-answers.ts';
 import { markSkipped } from '../progress/skips.ts';
 import { markRead, readDateOf } from '../progress/read-marks.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { codeJournal } from '../journal.ts';
 import { memoryStore } from '../database/store-fixture.ts';
 import { codeFiles } from './code-files.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { mergeSettings, readSettings } from './settings.ts';
 
 test('an import fills in the settings that were not chosen in this browser', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { courseStorage, keysIn } from '../course-storage.ts';
 import { migrateKeys } from './legacy-keys.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { editedCellsIn, editOf, isGoalMet, markGoalMet, saveEdit } from './cells.ts';
 import { mergeProgress, readProgress } from './progress-items.ts';
 

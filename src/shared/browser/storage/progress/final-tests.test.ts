@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { originalQuestions, type ScoredItem } from '../../../domain/course/final-test.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import {
   beginNextAttempt,
   countedItems,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ItemStorage, KeyValueStorage } from '../course-storage.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { firstPathOf, withFormerLessons } from './former-lessons.ts';
 import { positionIn, savePosition } from './positions.ts';
 import { mergeProgress, readProgress } from './progress-items.ts';

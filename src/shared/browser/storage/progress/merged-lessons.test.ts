@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonIdHistories, lessonMerges } from '../../../domain/course/former-lessons.ts';
 import type { ItemStorage, KeyValueStorage } from '../course-storage.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { editOf, isGoalMet, markGoalMet, saveEdit } from './cells.ts';
 import { withFormerLessons } from './former-lessons.ts';
 import { withMergedLessons } from './merged-lessons.ts';

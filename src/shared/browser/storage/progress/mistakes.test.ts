@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { withFormerLessons } from './former-lessons.ts';
 import { mistakeOn, openMistakesIn, recordChoice, recordMistake } from './mistakes.ts';
 import { mergeProgress, readProgress } from './progress-items.ts';

@@ -6,7 +6,7 @@ import { mergeProgress, readProgress } from './progress-items.ts';
 import { savePosition, positionIn } from './positions.ts';
 import { answerDatesIn, saveAnswer } from './quiz-answers.ts';
 import { markRead, readDateOf, markUnread } from './read-marks.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 
 const day = (date: number) => new Date(2026, 2, date);
 

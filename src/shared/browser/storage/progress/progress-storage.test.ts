@@ -4,7 +4,7 @@ import { openJournal } from '../journal.ts';
 import type { Retry } from '../retry.ts';
 import { createProgressStorage } from './progress-storage.ts';
 import { markRead, readDateOf } from './read-marks.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 
 const day = (date: number) => new Date(2026, 2, date);
 

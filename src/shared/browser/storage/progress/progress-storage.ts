@@ -5,7 +5,7 @@ import {
   tryStorage,
   type ItemStorage,
 } from '../course-storage.ts';
-import { memoryJournal, openJournal, type StorageJournal } from '../journal.ts';
+import { openJournal, type StorageJournal } from '../journal.ts';
 import { protectProgress } from '../persistence.ts';
 import { retryLater, type Retry } from '../retry.ts';
 import { portableKey } from '../storage-names.ts';
@@ -13,6 +13,7 @@ import { storageProblemOf } from '../storage-problem.ts';
 import { reportProblem } from '../unsaved-work.ts';
 import { withLessonIds } from './merged-lessons.ts';
 import { mergeProgress, type ProgressItems } from './progress-items.ts';
+import { memoryStorage } from '../memory-storage.ts';
 
 /** Stores reading progress. A failed write is journalled and retried; `setItem` throws only if the journal fails too. */
 interface ProgressStorage extends ItemStorage {
@@ -69,7 +70,7 @@ export function createProgressStorage(
 export const isProgressInMemory = typeof document !== 'undefined' && !availableLocalStorage();
 
 /** Progress is in `localStorage`, so its journal is in `sessionStorage`, which has a separate quota. */
-const pageJournal = isProgressInMemory ? memoryJournal() : openJournal(sessionItems, 'waiting-note');
+const pageJournal = openJournal(isProgressInMemory ? memoryStorage() : sessionItems, 'waiting-note');
 
 export const progressStorage = withLessonIds(createProgressStorage(localItems, pageJournal, retryLater));
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { markRead, readDateOf, markUnread } from './read-marks.ts';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 
 const noon = new Date('2026-03-12T12:00:00Z');
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { saveReview, reviewOf } from './reviews.ts';
 import { previewRatings } from '../../../../site/client/reader/cards/schedule.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memoryStorage } from '../storage-fixture.ts';
+import { memoryStorage } from '../memory-storage.ts';
 import { markSkipped, wasSkipped } from './skips.ts';
 
 it('remembers which step was skipped', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { markRead, markUnread } from '../../../../shared/browser/storage/progress/read-marks.ts';
-import { memoryStorage } from '../../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../../shared/browser/storage/memory-storage.ts';
 import { backlogPerDay, chosenLessons, dueToday, type CardIndex, type Deck } from './queue.ts';
 import { saveReview } from '../../../../shared/browser/storage/progress/reviews.ts';
 import { previewRatings } from './schedule.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { recordMistake } from '../../../../shared/browser/storage/progress/mistakes.ts';
 import { markRead } from '../../../../shared/browser/storage/progress/read-marks.ts';
 import { reviewOf, saveReview } from '../../../../shared/browser/storage/progress/reviews.ts';
-import { memoryStorage } from '../../../../shared/browser/storage/storage-fixture.ts';
+import { memoryStorage } from '../../../../shared/browser/storage/memory-storage.ts';
 import { previewRatings } from './schedule.ts';
 import {
   formatWarmUp,

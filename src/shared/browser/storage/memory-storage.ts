@@ -1,6 +1,6 @@
 import type { KeyValueStorage } from './course-storage.ts';
 
-/** An in-memory Web Storage for tests. */
+/** A Web Storage that lasts as long as the page: for a browser that blocks all storage, and for tests. */
 export function memoryStorage(): KeyValueStorage {
   const items = new Map<string, string>();
   return {
