@@ -1,5 +1,6 @@
 import type { z } from '../zod.ts';
 import { checkCount, inputLimits } from './limits.ts';
+import { orUndefined } from '../or-undefined.ts';
 
 /**
  * Throws if JSON text exceeds the limits on values and nesting. Size alone does not bound the work: 9 MB hold three
@@ -33,12 +34,10 @@ function endOfString(text: string, start: number): number {
 /** Parses JSON within the limits, and throws past them. Undefined if the text is not JSON. */
 export function parseUntrustedJson(what: string, text: string): unknown {
   checkJsonLimits(what, text);
-  try {
-    // Schemas do not validate a key named `__proto__`.
-    return JSON.parse(text, (key, value: unknown) => (key === '__proto__' ? undefined : value));
-  } catch {
-    return undefined;
-  }
+  // Schemas do not validate a key named `__proto__`.
+  return orUndefined(() =>
+    JSON.parse(text, (key, value: unknown) => (key === '__proto__' ? undefined : value)),
+  );
 }
 
 /** For `safeParse`. Zod otherwise collects every issue, which takes seconds if a large file is wrong throughout. */

@@ -1,4 +1,5 @@
 import type { HttpHeaders, HttpRequest, PreparedRequest } from '../http.ts';
+import { orUndefined } from '../or-undefined.ts';
 
 /** The requests in a `requests.http` file, and its syntax errors with their line numbers. */
 export interface RequestsFile {
@@ -90,11 +91,7 @@ const placeholder = /\{\{\s*([A-Za-z_]\w*)\s*\}\}/g;
 
 /** The string or number under `name` in a JSON response body, as text. */
 export function readJsonField(body: string | undefined, name: string): string | undefined {
-  try {
-    const json: unknown = JSON.parse(body ?? '');
-    const value = typeof json === 'object' && json ? (json as Record<string, unknown>)[name] : undefined;
-    return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
-  } catch {
-    return undefined;
-  }
+  const json: unknown = orUndefined(() => JSON.parse(body ?? ''));
+  const value = typeof json === 'object' && json ? (json as Record<string, unknown>)[name] : undefined;
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
 }

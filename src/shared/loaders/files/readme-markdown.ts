@@ -8,6 +8,7 @@ import { CourseError } from '../../domain/course-error.ts';
 import { truncate } from '../../domain/text.ts';
 import { withFormulaTags } from '../markdown/dollar-formulas.ts';
 import { descendants, parseMdx, type MdxNode } from '../markdown/mdx-tree.ts';
+import { orUndefined } from '../../domain/or-undefined.ts';
 
 /** The fields that are used of a node in a Markdown or HTML syntax tree. */
 export interface PageNode {
@@ -148,9 +149,7 @@ function isOnlyText(mdx: string): boolean {
     [...keptTags, 'Formula'].includes(name ?? '') &&
     attributes.every((each) => each.name === 'block' || each.name === 'tex') &&
     attributes.every(({ value }) => !value || typeof value === 'string');
-  try {
-    return descendants(parseMdx(mdx, '')).every((node) => !node.type.startsWith('mdx') || isPlainTag(node));
-  } catch {
-    return false;
-  }
+  const tree = orUndefined(() => parseMdx(mdx, ''));
+  if (!tree) return false;
+  return descendants(tree).every((node) => !node.type.startsWith('mdx') || isPlainTag(node));
 }

@@ -5,6 +5,7 @@
  */
 import type { StoreNames } from 'idb';
 import type { StorageDatabase, LockstepSchema, StorageTransaction } from './schema.ts';
+import { orUndefined } from '../../../domain/or-undefined.ts';
 
 /** The time limit for a few records. */
 export const timeLimitMs = 5_000;
@@ -61,13 +62,8 @@ export async function inTransaction<Mode extends 'readonly' | 'readwrite', T>(
   signal.throwIfAborted();
   const transaction = database.transaction([...stores], mode);
   transaction.done.catch(() => undefined);
-  const rollBack = (): void => {
-    try {
-      transaction.abort();
-    } catch {
-      // It has finished, or is committing.
-    }
-  };
+  // This throws if the transaction has finished, or is committing.
+  const rollBack = (): void => orUndefined(() => transaction.abort());
   signal.addEventListener('abort', rollBack);
   try {
     const result = await use(transaction);

@@ -4,6 +4,7 @@ import { icons } from 'lucide';
 import { isTone, tones } from '../../../../shared/domain/roles.ts';
 import { DiagramError } from '../drawing.ts';
 import { exactly, type Flag, flags, type Position, type Shape, type Span } from './shape.ts';
+import { orUndefined } from '../../../../shared/domain/or-undefined.ts';
 
 const number = String.raw`-?(?:\d+(?:\.\d+)?|\.\d+)(?:e-?\d+)?`;
 const spanPattern = new RegExp(String.raw`^(${number})(?:\.\.(${number}))?$`);
@@ -86,14 +87,11 @@ function plotFormula(shape: Shape, formula: string): Position[] {
     { length: formulaSteps + 1 },
     (_, step) => from + ((to - from) * step) / formulaSteps,
   );
-  let ys: number[];
-  try {
+  const ys = orUndefined(() => {
     // A lesson is MDX, so its author's code runs in the build anyway.
     const evaluate = compileFunction(`return ${formula}`, ['x']) as (x: number) => unknown;
-    ys = xs.map((x) => Number(evaluate(x)));
-  } catch {
-    throw invalid;
-  }
-  if (!ys.every(Number.isFinite)) throw invalid;
+    return xs.map((x) => Number(evaluate(x)));
+  });
+  if (!ys?.every(Number.isFinite)) throw invalid;
   return xs.map((x, index) => ({ x: exactly(x), y: exactly(ys[index] ?? 0) }));
 }
