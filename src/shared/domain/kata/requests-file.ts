@@ -13,29 +13,24 @@ export interface RequestsFile {
  */
 export function parseRequestsFile(text: string): RequestsFile {
   const file: RequestsFile = { requests: [], problems: [] };
-  let block: { title: string; line: number; lines: string[] } | undefined;
-  const flush = (): void => {
-    if (block) parseBlock(block, file);
-  };
+  const blocks: Block[] = [];
   text.split(/\r?\n/).forEach((content, index) => {
     const title = /^###(.*)$/.exec(content)?.[1];
-    if (title !== undefined) {
-      flush();
-      block = { title: title.trim(), line: index + 1, lines: [] };
-    } else if (block) block.lines.push(content);
+    const block = blocks.at(-1);
+    if (title !== undefined) blocks.push({ title: title.trim(), line: index + 1, lines: [] });
+    else if (block) block.lines.push(content);
     else if (!isComment(content)) file.problems.push(`line ${String(index + 1)}: ${noTitle}`);
   });
-  flush();
+  for (const block of blocks) parseBlock(block, file);
   return file;
 }
 
 const noTitle = 'a request must start with a line `### Title`';
 const isComment = (line: string): boolean => /^\s*(#|\/\/|$)/.test(line);
 
-function parseBlock(
-  { title, line, lines }: { title: string; line: number; lines: string[] },
-  file: RequestsFile,
-): void {
+type Block = { title: string; line: number; lines: string[] };
+
+function parseBlock({ title, line, lines }: Block, file: RequestsFile): void {
   const skipped = lines.findIndex((content) => !isComment(content));
   const report = (at: number, what: string): void => void file.problems.push(`line ${String(at)}: ${what}`);
   if (title === '') report(line, '`###` must be followed by the title that the learner sees');
