@@ -37,12 +37,12 @@ export function layOutMap(parts: readonly { id: string }[], places: readonly Ord
     });
     return Math.ceil(inPart.length / columns);
   });
-  const indexOf = new Map(stations.map(({ place }, index) => [place.id, index]));
+
   const ways = stations.flatMap((station, to) =>
     station.place.prerequisites.flatMap((id) => {
-      const from = indexOf.get(id);
-      const start = from === undefined ? undefined : stations[from];
-      return start && from !== undefined ? [{ from, to, path: edgePath(start, station) }] : [];
+      const from = stations.findIndex(({ place }) => place.id === id);
+      const start = stations[from];
+      return start ? [{ from, to, path: edgePath(start, station) }] : [];
     }),
   );
   return { stations, ways, rowsOf };

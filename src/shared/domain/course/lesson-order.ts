@@ -50,17 +50,14 @@ export function orderLessons<W extends WrittenLesson>(
 /**
  * The nearest written lessons before and after a lesson. `toCome` is the next lesson if that is only planned.
  */
-export interface Neighbours<W extends WrittenLesson = WrittenLesson> {
-  before: OrderedLesson<W> | undefined;
-  after: OrderedLesson<W> | undefined;
-  toCome: OrderedLesson<W> | undefined;
+export interface Neighbours {
+  before: OrderedLesson | undefined;
+  after: OrderedLesson | undefined;
+  toCome: OrderedLesson | undefined;
 }
 
 /** The neighbours of the lesson `id`, across parts. */
-export function neighbours<W extends WrittenLesson>(
-  places: readonly OrderedLesson<W>[],
-  id: string,
-): Neighbours<W> {
+export function neighbours(places: readonly OrderedLesson[], id: string): Neighbours {
   const index = places.findIndex((place) => place.id === id);
   const next = places[index + 1];
   return {

@@ -20,25 +20,16 @@ export function checkCourse(places: readonly OrderedLesson[], known: KnownIds): 
   const sections = new Set(known.sections.map(({ id }) => id));
   const katas = new Set(known.katas);
   const ids = new Set(places.map(({ id }) => id));
-  const earlier = new Set<string>();
-  const check = (place: OrderedLesson): void => {
+  const check = (place: OrderedLesson, index: number): void => {
     checkNames(place, 'covers', place.covers, sections, 'Use section IDs from `content/outline.json`.');
     checkNames(place, 'prerequisites', place.prerequisites, ids, 'Name lessons as `<part>/<lesson>`.');
-    checkEarlier(place, earlier);
+    checkEarlier(place, places.slice(0, index));
     if (place.written) {
       checkNames(place, 'related', place.written.data.related, ids, 'Name lessons as `<part>/<lesson>`.');
       checkNames(place, 'katas', place.katas, katas, 'Name a folder of `katas/`.');
     }
   };
-  checkAll(
-    places.map((place) => () => {
-      try {
-        check(place);
-      } finally {
-        earlier.add(place.id);
-      }
-    }),
-  );
+  checkAll(places.map((place, index) => () => check(place, index)));
 }
 
 /** Throws a `CourseError` if a kata refers to a lesson that is not in `written`. */
@@ -67,8 +58,8 @@ export function uncoveredSections(
   return sections.filter(({ id, required }) => required && !covered.has(id));
 }
 
-function checkEarlier({ id, file, prerequisites }: OrderedLesson, earlier: ReadonlySet<string>): void {
-  const later = prerequisites.find((name) => !earlier.has(name));
+function checkEarlier({ id, file, prerequisites }: OrderedLesson, earlier: readonly OrderedLesson[]): void {
+  const later = prerequisites.find((name) => !earlier.some((place) => place.id === name));
   if (later === undefined) return;
   throw new CourseError(
     `\`${file}\`: \`${id}\` needs \`${later}\`, which does not come before it`,
