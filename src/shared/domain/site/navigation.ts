@@ -1,3 +1,5 @@
+import { groupBy } from '../group-by.ts';
+
 /** A section of the site. `hasContent` is false if the course has nothing for it. */
 export interface SiteSection {
   href: string;
@@ -16,14 +18,9 @@ export interface Destination {
 
 /** Groups the sections that have content into the items of the top bar. */
 export function destinationsOf(sections: readonly SiteSection[]): Destination[] {
-  const destinations: Destination[] = [];
-  for (const section of sections.filter(({ hasContent }) => hasContent)) {
-    const name = section.under ?? section.name;
-    const known = destinations.find((destination) => destination.name === name);
-    if (known) known.sections.push(section);
-    else destinations.push({ href: section.href, name, sections: [section] });
-  }
-  return destinations;
+  const shown = sections.filter(({ hasContent }) => hasContent);
+  const groups = groupBy(shown, ({ under, name }) => under ?? name);
+  return [...groups].map(([name, own]) => ({ href: own[0].href, name, sections: own }));
 }
 
 /** The destination that a page belongs to, if any. A mock interview's address lies under that of its challenge. */

@@ -1,6 +1,7 @@
 import { readDateOf } from '../../../shared/browser/storage/progress/read-marks.ts';
 import { progressStorage } from '../../../shared/browser/storage/progress/progress-storage.ts';
 import { tryStorage } from '../../../shared/browser/storage/course-storage.ts';
+import { reachable } from '../../../shared/domain/reachable.ts';
 
 /** The course map. It marks read lessons and highlights the prerequisites of the hovered or focused lesson. */
 class CoursePicture extends HTMLElement {
@@ -33,11 +34,8 @@ class CoursePicture extends HTMLElement {
 
   /** The lesson and its transitive prerequisites. */
   #prerequisitesOf(at: number): Set<number> {
-    const needed = new Set([at]);
-    for (const station of needed) {
-      for (const { from, to } of this.#edges) if (to === station) needed.add(from);
-    }
-    return needed;
+    const edgesTo = (station: number) => this.#edges.filter(({ to }) => to === station);
+    return new Set(reachable([at], (station) => edgesTo(station).map(({ from }) => from)));
   }
 
   #showRead(): void {

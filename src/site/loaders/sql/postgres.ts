@@ -9,6 +9,7 @@ import { importedFiles } from '../../../shared/loaders/files/imported-sources.ts
 import { hashFiles, sourceVersion } from '../../../shared/loaders/files/source-version.ts';
 import { packageFolder, root } from '../../../shared/loaders/root.ts';
 import { shortHash } from '../../../shared/node/hash.ts';
+import { createLimiter } from '../../../shared/domain/concurrency.ts';
 
 export const timeLimitSeconds = 60;
 
@@ -29,28 +30,24 @@ const cached = (name: string): string => join(cacheFolder('postgres'), `${archiv
 type PostgresThread = Thread<SqlJob | undefined, SqlRun | undefined>;
 
 interface Shared {
-  queue: Promise<unknown>;
+  inTurn: ReturnType<typeof createLimiter>;
   thread?: PostgresThread | undefined;
   idleTimer?: NodeJS.Timeout;
 }
 
 /** A build loads this module twice: with its configuration, and bundled with its pages. */
 const shared = ((globalThis as { lockstepPostgres?: Shared }).lockstepPostgres ??= {
-  queue: Promise.resolve(),
+  inTurn: createLimiter(1),
 });
 
 /** Runs `work` after all earlier work. An idle thread soon frees its memory. */
 function enqueue<T>(work: () => Promise<T>): Promise<T> {
-  const result = shared.queue.then(() => {
+  return shared.inTurn(() => {
     clearTimeout(shared.idleTimer);
-    return work();
+    return work().finally(() => {
+      shared.idleTimer = setTimeout(() => void stopThread(), 10_000).unref();
+    });
   });
-  shared.queue = Promise.allSettled([result]).then(() => {
-    shared.idleTimer = setTimeout(() => {
-      void stopThread();
-    }, 10_000).unref();
-  });
-  return result;
 }
 
 async function stopThread(): Promise<void> {
