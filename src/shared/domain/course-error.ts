@@ -14,6 +14,10 @@ export class CourseError extends Error {
   }
 }
 
+/** A `CourseError` about one line of a file. */
+export const errorAt = (file: string, line: number, problem: string, hint: string): CourseError =>
+  new CourseError(`\`${file}:${String(line)}\`: ${problem}`, hint);
+
 /** Runs all checks and throws their `CourseError`s as one, so that the author can fix them all at once. */
 export function checkAll(checks: readonly (() => void)[]): void {
   throwAll(

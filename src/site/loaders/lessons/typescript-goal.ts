@@ -1,4 +1,4 @@
-import { CourseError } from '../../../shared/domain/course-error.ts';
+import { errorAt } from '../../../shared/domain/course-error.ts';
 import { exportsOf } from '../../../shared/domain/course/experiment.ts';
 import { goalSuite } from '../../../grading/core/goal.ts';
 import { cellIdOf, fenceOptions, goalIdentity, type GoalIdentity } from './fence-options.ts';
@@ -48,9 +48,6 @@ const roleOf = (block: MdxNode): string => [block.lang, ...fenceOptions(block).k
 
 const blocksHint =
   'Write ```ts id=… goal="…", ```ts check and ```ts solution. You can add one ```text with its output, one ```text hint, one ```text solution, and any number of ```ts right and ```ts trick.';
-
-const errorAt = (file: string, line: number, problem: string, hint: string): CourseError =>
-  new CourseError(`\`${file}:${String(line)}\`: ${problem}`, hint);
 
 function readGoal({ children = [], line }: MdxNode, file: string): TypeScriptGoal {
   const [cell, ...others] = children;

@@ -1,4 +1,4 @@
-import { CourseError } from '../../../shared/domain/course-error.ts';
+import { errorAt } from '../../../shared/domain/course-error.ts';
 import type { SqlCheck } from '../../../grading/sql/job.ts';
 import { bindParameters } from '../../../grading/sql/statements.ts';
 import { cellIdOf, fenceOptions, goalIdentity, type GoalIdentity } from '../lessons/fence-options.ts';
@@ -49,7 +49,7 @@ export function readSqlBlocks(tree: MdxNode, file: string): SqlBlocks {
   const blocks: SqlBlocks = { setup: [], shown: [], hidden: [] };
   const parameters = new Map<string, string>();
   const fail = (line: number, problem: string, hint: string): never => {
-    throw new CourseError(`\`${file}:${String(line)}\`: ${problem}`, hint);
+    throw errorAt(file, line, problem, hint);
   };
   for (const node of descendants(tree)) {
     const { type, lang, line, value: code = '' } = node;

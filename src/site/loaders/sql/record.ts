@@ -1,4 +1,4 @@
-import { CourseError } from '../../../shared/domain/course-error.ts';
+import { errorAt, type CourseError } from '../../../shared/domain/course-error.ts';
 import type { Variant } from '../../../shared/domain/course/listed-values.ts';
 import {
   isMistake,
@@ -16,9 +16,6 @@ import { runSqlJob, timeLimitSeconds } from './postgres.ts';
 const setupHint =
   'Correct it, or create what it needs in a ```sql hidden or ```sql parameters block above it. If it is a fragment ' +
   'or another dialect, open it with ```sql skip.';
-
-const errorAt = (file: string, line: number, problem: string, hint: string): CourseError =>
-  new CourseError(`\`${file}:${String(line)}\`: ${problem}`, hint);
 
 const rejection = (file: string, { line, text }: SqlScript, error: SqlError, hint = setupHint): CourseError =>
   errorAt(
