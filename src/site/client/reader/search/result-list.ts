@@ -11,10 +11,10 @@ const maxResults = 12;
 
 /** Indexes `records`. This module is loaded when the search first opens. */
 export async function createResultList(records: readonly SearchRecord[]): Promise<ListResults> {
-  const searcher = await createSearcher(records);
+  const find = await createSearcher(records);
   return (query) => {
     if (query === '') return { items: [], status: '' };
-    const results = searcher.find(query);
+    const results = find(query);
     return { items: results.slice(0, maxResults).map(resultItem), status: formatCount(results.length) };
   };
 }

@@ -4,9 +4,9 @@ import { readSearchRecords } from '../../../loaders/search-records.ts';
 import { createSearcher, type Searcher, type SearchResult } from './searcher.ts';
 
 const records = await readSearchRecords();
-let searchIndex: Searcher;
+let find: Searcher;
 beforeAll(async () => {
-  searchIndex = await createSearcher(records);
+  find = await createSearcher(records);
 });
 
 /** Realistic queries, and the page that must rank first. */
@@ -90,10 +90,10 @@ it.each([
   ['vim mode', '/guide/editor-settings/'],
   ['how do I write a lesson', '/guide/writing-lessons/'],
 ])('%s leads to %s', (query, url) => {
-  expect(searchIndex.find(query)[0]?.url.split('#')[0]).toBe(url);
+  expect(find(query)[0]?.url.split('#')[0]).toBe(url);
 });
 
-const pagesFor = (query: string) => searchIndex.find(query).map(({ url }) => url.split('#')[0]);
+const pagesFor = (query: string) => find(query).map(({ url }) => url.split('#')[0]);
 
 it.each([
   ['moodle', /^\/guide\//],
@@ -103,11 +103,11 @@ it.each([
   ['SSTable', /\/storage-engines\/#b-trees-update-in-place-lsm-trees-append$/],
   ['salt', /\/login\/#store-a-salted-hash$/],
 ])('%s opens %s', (query, url) => {
-  expect(searchIndex.find(query)[0]?.url).toMatch(url);
+  expect(find(query)[0]?.url).toMatch(url);
 });
 
 it.each(['write skew', 'QUIC', 'salt', 'SSTable'])('opens no recap or exercise for %s', (query) => {
-  const [, firstLesson] = searchIndex.find(query);
+  const [, firstLesson] = find(query);
   expect(firstLesson?.url).not.toMatch(/#(recap|build-it)$/);
 });
 
@@ -117,7 +117,7 @@ it.each([
   ['what does LRU stand for', 'least recently used'],
   ['bloom filters explained', 'Bloom filter'],
 ])('puts the glossary first for %s', (query, name) => {
-  expect(searchIndex.find(query)[0]).toMatchObject({ kind: 'Glossary', name });
+  expect(find(query)[0]).toMatchObject({ kind: 'Glossary', name });
 });
 
 it('ranks the pages on sharding first', () => {
@@ -148,8 +148,7 @@ it.each([
 ])('does not confuse %s', (group) => {
   const sameWord = [new Set(['sharding', 'shard']), new Set(['share', 'shared'])];
   for (const query of group.split(' ')) {
-    const marked = searchIndex
-      .find(query)
+    const marked = find(query)
       .flatMap(({ excerpt }) => excerpt().filter(({ isMatch }) => isMatch))
       .map(({ text }) => text.toLowerCase().replaceAll(/^\W+|\W+$/g, ''));
     const others = group
@@ -193,7 +192,7 @@ const quoted = ({ excerpt }: SearchResult) =>
 
 it('opens a lesson at its idea for its name, and at the section that has the words for a term', async () => {
   const page = { kind: 'Lesson', name: 'Read models' } as const;
-  const searcher = await createSearcher([
+  const find = await createSearcher([
     {
       ...page,
       url: '/a/',
@@ -202,7 +201,7 @@ it('opens a lesson at its idea for its name, and at the section that has the wor
     },
     { ...page, url: '/a/#split', section: 'Two sides', text: 'This is called CQRS.' },
   ]);
-  const first = (query: string) => searcher.find(query).map((result) => [result.url, quoted(result)]);
+  const first = (query: string) => find(query).map((result) => [result.url, quoted(result)]);
   expect(first('read models')).toEqual([['/a/', 'Keep a copy per query.']]);
   expect(first('cqrs')).toEqual([['/a/#split', 'This is called CQRS.']]);
   expect(first('projections')).toEqual([['/a/', 'Keep a copy per query.']]);
@@ -210,20 +209,20 @@ it('opens a lesson at its idea for its name, and at the section that has the wor
 
 it('opens the recap only if no other part of the lesson has the word', async () => {
   const page = { kind: 'Lesson', name: 'Logins' } as const;
-  const searcher = await createSearcher([
+  const find = await createSearcher([
     { ...page, url: '/a/#hash', section: 'Hashes', text: 'Add a salt to each password, and then hash both.' },
     { ...page, url: '/a/#recap', section: 'Recap', text: 'Salt, salt and pepper.', isClosing: true },
   ]);
-  expect(searcher.find('salt').map(({ url }) => url)).toEqual(['/a/#hash']);
-  expect(searcher.find('pepper').map(({ url }) => url)).toEqual(['/a/#recap']);
+  expect(find('salt').map(({ url }) => url)).toEqual(['/a/#hash']);
+  expect(find('pepper').map(({ url }) => url)).toEqual(['/a/#recap']);
 });
 
 it('ranks a keyword above a heading and repeated mentions', async () => {
-  const searcher = await createSearcher([
+  const find = await createSearcher([
     { url: '/a/#b', kind: 'Lesson', name: 'Graphs', section: 'Twitter', text: 'Twitter, and Twitter again' },
     { url: '/feed/', kind: 'Lesson', name: 'Feeds', keywords: 'Twitter', text: 'Posts and followers' },
   ]);
-  expect(searcher.find('twitter').map(({ url }) => url)).toEqual(['/feed/', '/a/#b']);
+  expect(find('twitter').map(({ url }) => url)).toEqual(['/feed/', '/a/#b']);
 });
 
 it('indexes the keywords of every lesson', async () => {

@@ -15,10 +15,8 @@ export interface SearchResult extends SearchRecord {
   excerpt: () => Excerpt;
 }
 
-export interface Searcher {
-  /** The matching pages, best first, without duplicates. */
-  find(query: string): SearchResult[];
-}
+/** Finds the matching pages, best first, without duplicates. */
+export type Searcher = (query: string) => SearchResult[];
 
 /** A match in a title or keyword counts for more than a mention in the text. */
 const boost = { name: 5, keywords: 5, section: 2, also: 2, text: 1 };
@@ -65,17 +63,15 @@ export async function createSearcher(records: readonly SearchRecord[]): Promise<
       return record ? [{ record, score, match }] : [];
     });
   };
-  return {
-    find(typed) {
-      const query = subjectOf(typed).map(correct).join(' ');
-      const matches = tokenize(query).flatMap((word, at, all) =>
-        stem(word) === null ? [] : [matchesOf(word, at, all)],
-      );
-      const results = rankPages(matches, query, records.length).flatMap((hits) => resultOf(hits, byUrl));
-      const term = termsByName.get(query.toLowerCase()) ?? termsByName.get(phraseOf(query));
-      const entry = term && results.find(({ kind, name }) => kind === 'Glossary' && name === term.name);
-      return entry ? [entry, ...results.filter(({ url }) => url !== entry.url)] : results;
-    },
+  return (typed) => {
+    const query = subjectOf(typed).map(correct).join(' ');
+    const matches = tokenize(query).flatMap((word, at, all) =>
+      stem(word) === null ? [] : [matchesOf(word, at, all)],
+    );
+    const results = rankPages(matches, query, records.length).flatMap((hits) => resultOf(hits, byUrl));
+    const term = termsByName.get(query.toLowerCase()) ?? termsByName.get(phraseOf(query));
+    const entry = term && results.find(({ kind, name }) => kind === 'Glossary' && name === term.name);
+    return entry ? [entry, ...results.filter(({ url }) => url !== entry.url)] : results;
   };
 }
 
