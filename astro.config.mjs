@@ -63,7 +63,6 @@ export default defineConfig({
       // The integration would compile JSX with Babel; Vite's own compiler (`oxc` below) does it far faster.
       babel: { ignore: [() => true] },
     }),
-    includedMaterial(),
     reloadCourse(),
     offlineFiles(),
     publishedFiles(),
@@ -103,6 +102,7 @@ export default defineConfig({
       monacoBundle(),
       formulaStyles(),
       prebuiltTypeChecker(),
+      includedMaterial(),
     ],
     oxc: { jsx },
     server: { fs: { allow: [courseRoot, root] } },
