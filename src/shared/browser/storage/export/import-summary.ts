@@ -36,7 +36,7 @@ function countProgress(notes: ProgressItems): Count[] {
   const questions = new Set([...idsOf('quiz'), ...idsOf('mistake')]);
   const tested = new Set(idsOf('test').map((id) => id.split('/')[0]));
   return [
-    [countRead(Object.fromEntries(valid)), 'finished lesson'],
+    [countRead(notes), 'finished lesson'],
     [idsOf('goal').length, 'met goal'],
     [editsAmong(notes).length, 'edited code cell'],
     [questions.size, 'quiz answer'],

@@ -32,9 +32,7 @@ export function markIn(key: string, value: string): 'read' | 'unread' | undefine
 
 /** The number of read lessons among exported items. */
 export const countRead = (items: Readonly<Record<string, string>>): number =>
-  Object.entries(items).filter(
-    ([key, value]) => key.startsWith(prefix) && parseTimestamped(value)?.detail !== unread,
-  ).length;
+  Object.entries(items).filter(([key, value]) => markIn(key, value) === 'read').length;
 
 /** Throws if storage is full or blocked. */
 export function markRead(storage: ItemStorage, lesson: string, now: Date): void {
