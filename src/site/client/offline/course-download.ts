@@ -5,6 +5,7 @@ import { cacheName } from '../../../shared/browser/storage/storage-names.ts';
 import { forEachLimit } from '../../../shared/domain/concurrency.ts';
 import { downloadSlots } from './download-slots.ts';
 import { isHashed } from './sweep.ts';
+import { htmlText } from '../../../shared/domain/html-text.ts';
 
 /** The cached file list of the last complete download. It marks the course as downloaded and records each file's revision. */
 const manifestName = 'kept.json';
@@ -113,7 +114,7 @@ export async function cachedPages(): Promise<{ path: string; title: string }[]> 
     const html = (await (await cache.match(url))?.text()) ?? '';
     if (isRedirectPage(html)) return [];
     const [, title = url] = /<title>([^<]*)/.exec(html) ?? [];
-    return { path: new URL(url).pathname, title: title.replace(/ · [^·]*$/, '').replaceAll('&#39;', "'") };
+    return { path: new URL(url).pathname, title: htmlText(title).replace(/ · [^·]*$/, '') };
   });
   const found = (await Promise.all(pages)).flat();
   return found

@@ -1,5 +1,5 @@
 import { CourseError } from '../../../shared/domain/course-error.ts';
-import { htmlText } from './html-text.ts';
+import { htmlText } from '../../../shared/domain/html-text.ts';
 import { findComponents, hasAttribute, parseMdx } from '../../../shared/loaders/markdown/mdx-tree.ts';
 
 /** A question's text, and its numbers of choices and of correct choices. */
