@@ -3,16 +3,12 @@ import { escapeHtml } from '../../../shared/domain/text.ts';
 import { withFormulaTags } from '../../../shared/loaders/markdown/dollar-formulas.ts';
 import { joinUnits } from '../../../shared/loaders/markdown/joined-units.ts';
 import { renderFormula } from '../../../shared/loaders/markdown/formula.ts';
-import { attributeOf } from '../../../shared/loaders/markdown/mdx-tree.ts';
+import { attributeOf, type MdxNode } from '../../../shared/loaders/markdown/mdx-tree.ts';
 
 /** The fields that cards use of a node (Markdown or component) in a lesson's syntax tree. */
-export interface LessonNode {
-  type: string;
+export interface LessonNode extends Pick<MdxNode, 'type' | 'name' | 'value' | 'attributes'> {
   tagName?: string;
-  name?: string | null;
-  value?: string;
   properties?: Record<string, unknown>;
-  attributes?: readonly { name?: string; value?: unknown }[];
   children?: readonly LessonNode[];
 }
 
