@@ -1,5 +1,6 @@
 /** Mistakes in how a call is made: without waiting, without its error, or outside its transaction. */
 import ts from 'typescript';
+import { insert, replace, type TextEdit } from '../../../shared/loaders/files/syntax.ts';
 import {
   callsIn,
   isResultUnused,
@@ -11,7 +12,7 @@ import {
   unwrap,
   type HandlerSource,
 } from './handler-source.ts';
-import { insert, replace, type SourceEdit, type Mutation } from './mutation.ts';
+import type { Mutation } from './mutation.ts';
 
 export function dropAwaits(source: HandlerSource): Mutation[] {
   return nodesIn(source.file)
@@ -32,8 +33,7 @@ export function swallowErrors(source: HandlerSource): Mutation[] {
     const fallback = fallbackOf(call, source);
     const isHandled = ts.isPropertyAccessExpression(call.parent) && call.parent.name.text === 'catch';
     // A cache may always miss, so a failed read is rightly treated as a miss.
-    const isCacheRead =
-      receiverOf(call, source)?.getSymbol()?.name === 'Cache' && methodOf(call).startsWith('get');
+    const isCacheRead = receiverOf(call, 'Cache', source) && methodOf(call).startsWith('get');
     // The mutants of the queries in that function already return an empty list.
     const isRepeat = kind === 'own' && fallback === '[]';
     if (fallback === undefined || isHandled || isCacheRead || isRepeat || isInTransaction(call, source))
@@ -59,9 +59,8 @@ function fallbackOf(call: ts.CallExpression, { checker }: HandlerSource): string
  * whose error is swallowed. Its tables are those whose `increment` returns nothing.
  */
 export function isInTransaction(call: ts.CallExpression, source: HandlerSource): boolean {
-  const table = receiverOf(call, source);
-  if (table?.getSymbol()?.name !== 'Table') return false;
-  const incremented = source.checker.getTypeArguments(table as ts.TypeReference)[2];
+  const table = receiverOf(call, 'Table', source);
+  const incremented = table && source.checker.getTypeArguments(table)[2];
   return incremented?.flags === ts.TypeFlags.Void;
 }
 
@@ -114,7 +113,7 @@ function reachDatabase(
   transaction: ts.CallExpression,
   database: ts.Expression,
   work: ts.Node,
-): { name: string; edits: SourceEdit[] } {
+): { name: string; edits: TextEdit[] } {
   const name = oneLine(database);
   const used = nodesIn(database)
     .filter(ts.isIdentifier)

@@ -1,7 +1,8 @@
 /** Mistakes that tidy data hides: 0 taken for a missing value, or a key that is not unique. */
 import ts from 'typescript';
+import { insert, replace, wrap, type TextEdit } from '../../../shared/loaders/files/syntax.ts';
 import { nameOf, nodesIn, storeCalls, type HandlerSource } from './handler-source.ts';
-import { insert, replace, type SourceEdit, type Mutation } from './mutation.ts';
+import type { Mutation } from './mutation.ts';
 import { remove } from './option-operators.ts';
 
 /** Changes `number ?? fallback`, and the comparison of a number with `undefined` or `null`. */
@@ -17,7 +18,7 @@ export function takeZeroForAbsent(source: HandlerSource): Mutation[] {
       const type = source.checker.getTypeAtLocation(left).getNonNullableType();
       if (type.flags !== ts.TypeFlags.Number) return [];
       const absent = isComparison ? other : 'undefined';
-      const edits = [insert(left.getStart(), '(('), insert(left.end, `) || ${absent})`)];
+      const edits = wrap(left, '((', `) || ${absent})`);
       return { what: `take 0 for no ${nameOf(left, source)}`, node, edits };
     });
 }
@@ -61,7 +62,7 @@ export function weakenKeys(source: HandlerSource): Mutation[] {
     const [node] = keys;
     const [first, second] = node?.templateSpans ?? [];
     if (!node || !first || !second || !keys.every((key) => joinsInputs(key, source))) return [];
-    const editAll = (edit: (span: ts.TemplateSpan) => SourceEdit): SourceEdit[] =>
+    const editAll = (edit: (span: ts.TemplateSpan) => TextEdit): TextEdit[] =>
       keys.flatMap(({ templateSpans }) => templateSpans.slice(0, 1)).map(edit);
     const firstName = nameOf(first.expression, source);
     return [

@@ -1,5 +1,6 @@
 /** Mistakes in creating a row or a key, which show when two requests create it at once, or when a retry comes late. */
 import ts from 'typescript';
+import { replace } from '../../../shared/loaders/files/syntax.ts';
 import { isInTransaction } from './call-operators.ts';
 import {
   isResultUnused,
@@ -11,7 +12,7 @@ import {
   type HandlerSource,
   type StoreCallSite,
 } from './handler-source.ts';
-import { replace, type Mutation } from './mutation.ts';
+import type { Mutation } from './mutation.ts';
 import { remove } from './option-operators.ts';
 
 /** The inserts that two requests may make with one key, which leaves out those of a function that draws a random ID. */
@@ -35,9 +36,8 @@ export function splitInserts(source: HandlerSource): Mutation[] {
 }
 
 function keyColumnsOf(call: ts.CallExpression, source: HandlerSource): string[] {
-  const table = receiverOf(call, source);
-  if (table?.getSymbol()?.name !== 'Table') return [];
-  const [, key] = source.checker.getTypeArguments(table as ts.TypeReference);
+  const table = receiverOf(call, 'Table', source);
+  const key = table && source.checker.getTypeArguments(table)[1];
   const columns = key?.isUnion() ? key.types : [key];
   return columns.flatMap((column) => (column?.isStringLiteral() ? column.value : []));
 }

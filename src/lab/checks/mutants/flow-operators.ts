@@ -1,7 +1,8 @@
 /** Mistakes in the control flow: a missing guard, or a loop that ends early. */
 import ts from 'typescript';
+import { replace, wrap } from '../../../shared/loaders/files/syntax.ts';
 import { callsIn, nameOf, nodesIn, unwrap, type HandlerSource } from './handler-source.ts';
-import { insert, replace, type Mutation } from './mutation.ts';
+import type { Mutation } from './mutation.ts';
 
 const maxRounds = 3;
 
@@ -18,9 +19,7 @@ export function dropGuards(source: HandlerSource): Mutation[] {
         what: `drop guard on ${nameOf(node, source)}`,
         node,
         // The condition is still evaluated, because it may be a write.
-        edits: leaves
-          ? [insert(node.getStart(), '('), insert(node.end, ') && false')]
-          : [insert(node.getStart(), '(('), insert(node.end, ') || true)')],
+        edits: leaves ? wrap(node, '(', ') && false') : wrap(node, '((', ') || true)'),
       }));
     });
 }

@@ -1,6 +1,7 @@
 /** Parses a design's handlers with their types, which tell a call to a store from `map.get` under any name. */
 import { join } from 'node:path';
 import ts from 'typescript';
+import { descendants } from '../../../shared/loaders/files/syntax.ts';
 import { toPosixPath } from '../../../shared/domain/text.ts';
 import { root } from '../../../shared/loaders/root.ts';
 import { compileInMemory } from '../../../shared/loaders/files/compiler-host.ts';
@@ -65,13 +66,7 @@ function findCalls(file: ts.SourceFile, checker: ts.TypeChecker): HandlerSource[
 }
 
 /** `node` and all nodes below it, in the order of the source. */
-export function nodesIn(node: ts.Node): ts.Node[] {
-  const nodes = [node];
-  node.forEachChild((child) => {
-    nodes.push(...nodesIn(child));
-  });
-  return nodes;
-}
+export const nodesIn = (node: ts.Node): ts.Node[] => [node, ...descendants(node)];
 
 export const callsIn = (node: ts.Node, calls: HandlerSource['calls']): ts.CallExpression[] =>
   nodesIn(node)
@@ -82,11 +77,16 @@ export const callsIn = (node: ts.Node, calls: HandlerSource['calls']): ts.CallEx
 export const methodOf = ({ expression }: ts.CallExpression): string =>
   ts.isPropertyAccessExpression(expression) ? expression.name.text : '';
 
-export const receiverOf = (
+/** The type of the table or the cache whose method is called. Undefined if it is of another sort. */
+export function receiverOf(
   { expression }: ts.CallExpression,
+  sort: 'Table' | 'Cache',
   { checker }: HandlerSource,
-): ts.Type | undefined =>
-  ts.isPropertyAccessExpression(expression) ? checker.getTypeAtLocation(expression.expression) : undefined;
+): ts.TypeReference | undefined {
+  if (!ts.isPropertyAccessExpression(expression)) return undefined;
+  const type = checker.getTypeAtLocation(expression.expression);
+  return type.getSymbol()?.name === sort ? (type as ts.TypeReference) : undefined;
+}
 
 export const isResultUnused = ({ parent }: ts.CallExpression): boolean =>
   ts.isAwaitExpression(parent) && ts.isExpressionStatement(parent.parent);

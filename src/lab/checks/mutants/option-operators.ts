@@ -1,7 +1,8 @@
 /** Mistakes in the options of a call: a missing condition, or a limit that is too low. */
 import ts from 'typescript';
-import { methodOf, nameOf, unwrap, type HandlerSource } from './handler-source.ts';
-import { insert, replace, type SourceEdit, type Mutation } from './mutation.ts';
+import { insert, replace, wrap, type TextEdit } from '../../../shared/loaders/files/syntax.ts';
+import { nameOf, storeCalls, unwrap, type HandlerSource } from './handler-source.ts';
+import type { Mutation } from './mutation.ts';
 
 type Property = ts.PropertyAssignment | ts.ShorthandPropertyAssignment;
 
@@ -30,7 +31,7 @@ export function dropConditions(source: HandlerSource): Mutation[] {
 }
 
 /** Removes a property with its comma, or the whole argument if nothing else is in it. */
-export function remove(property: Property): SourceEdit {
+export function remove(property: Property): TextEdit {
   const { parent: literal } = property;
   const siblings = literal.properties;
   if (siblings.length === 1 && ts.isCallExpression(literal.parent)) {
@@ -59,13 +60,12 @@ export function halveLimits(source: HandlerSource): Mutation[] {
 }
 
 export function limitQueries(source: HandlerSource, pageSize: number): Mutation[] {
-  return [...source.calls].flatMap(([call, kind]) => {
-    if (kind !== 'store' || methodOf(call) !== 'query') return [];
+  return storeCalls(source, 'query').flatMap(({ call }) => {
     const [where, options] = call.arguments;
     const hasLimit = options && source.checker.getTypeAtLocation(options).getProperty('limit');
     if (!where || hasLimit) return [];
     const edits = options
-      ? [insert(options.getStart(), '{ ...'), insert(options.end, `, limit: ${pageSize} }`)]
+      ? wrap(options, '{ ...', `, limit: ${pageSize} }`)
       : [insert(where.end, `, { limit: ${pageSize} }`)];
     return { what: `limit ${nameOf(call, source)} to ${pageSize}`, node: call, edits, limit: pageSize };
   });

@@ -1,5 +1,6 @@
 /** Mistakes that show only as time passes: a wrong TTL, a capped delay, or data that is never cleaned up. */
 import ts from 'typescript';
+import { insert, replace } from '../../../shared/loaders/files/syntax.ts';
 import {
   functionAround,
   isResultUnused,
@@ -12,7 +13,7 @@ import {
   tableCalls,
   type HandlerSource,
 } from './handler-source.ts';
-import { insert, replace, type Mutation } from './mutation.ts';
+import type { Mutation } from './mutation.ts';
 import { allOptions, remove, type Option } from './option-operators.ts';
 
 /** The longest delay that Amazon SQS accepts. */
@@ -20,9 +21,6 @@ const maxDelayMs = 15 * 60_000;
 const dayMs = 24 * 3_600_000;
 
 const ttlsIn = (source: HandlerSource): Option[] => allOptions(source).filter(({ name }) => name === 'ttlMs');
-
-const isCacheCall = (call: ts.CallExpression, source: HandlerSource): boolean =>
-  receiverOf(call, source)?.getSymbol()?.name === 'Cache';
 
 /** Whether an expression consists only of literals and of variables at the top level of the module. */
 function isConstant(value: ts.Expression, { checker, file }: HandlerSource): boolean {
@@ -48,7 +46,7 @@ export function capDelays(source: HandlerSource): Mutation[] {
 /** A cache may lose an entry at any time, so only the TTLs of rows and objects are shortened. */
 export function halveTtls(source: HandlerSource): Mutation[] {
   return ttlsIn(source)
-    .filter(({ call }) => !isCacheCall(call, source))
+    .filter(({ call }) => !receiverOf(call, 'Cache', source))
     .map(({ value, property, owner }) => ({
       what: `halve ttlMs of ${owner}`,
       node: property,
@@ -84,7 +82,7 @@ export function renewTtls(source: HandlerSource): Mutation[] {
   );
   return storeCalls(source, 'get').flatMap(({ call: read, store }) => {
     const [key] = read.arguments;
-    if (!key || !isCacheCall(read, source)) return [];
+    if (!key || !receiverOf(read, 'Cache', source)) return [];
     const fill = fills.findLast(
       ({ call }) =>
         functionAround(call) === functionAround(read) && call.arguments[0]?.getText() === key.getText(),
