@@ -17,6 +17,7 @@ export class Histogram {
   count = 0;
   sum = 0;
   max = 0;
+  readonly #mantissaBits: 5 | 7;
   readonly #shift: number;
   readonly #first: number;
   readonly #buckets: number;
@@ -24,6 +25,7 @@ export class Histogram {
   #counts = noCounts;
 
   constructor(mantissaBits: 5 | 7) {
+    this.#mantissaBits = mantissaBits;
     this.#shift = 23 - mantissaBits;
     this.#first = (minExponent + 127) << mantissaBits;
     this.#buckets = (maxExponent - minExponent) << mantissaBits;
@@ -45,10 +47,11 @@ export class Histogram {
     if (ms > this.max) this.max = ms;
   }
 
-  /** The union of histograms that all have this many mantissa bits. */
-  static merge(mantissaBits: 5 | 7, histograms: readonly Histogram[]): Histogram {
-    if (histograms.length === 1) return histograms[0] as Histogram;
-    const all = new Histogram(mantissaBits);
+  /** The union of histograms that all have the same number of mantissa bits. */
+  static merge(histograms: readonly Histogram[]): Histogram {
+    const [first = new Histogram(5)] = histograms;
+    if (histograms.length <= 1) return first;
+    const all = new Histogram(first.#mantissaBits);
     for (const other of histograms.filter(({ count }) => count > 0)) {
       if (all.count === 0) all.#counts = new Int32Array(all.#buckets);
       all.count += other.count;

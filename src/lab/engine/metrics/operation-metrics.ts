@@ -28,10 +28,7 @@ export const mergeTallies = (tallies: readonly Tally[]): Tally => ({
   stale: sumOf(tallies, ({ stale }) => stale),
   duplicates: sumOf(tallies, ({ duplicates }) => duplicates),
   deadLetters: sumOf(tallies, ({ deadLetters }) => deadLetters),
-  latency: Histogram.merge(
-    5,
-    tallies.map(({ latency }) => latency),
-  ),
+  latency: Histogram.merge(tallies.map(({ latency }) => latency)),
 });
 
 const emptyData = (): Omit<DataResult, 'staleMs'> => ({
@@ -95,11 +92,6 @@ export function mergeData(metrics: readonly OperationMetrics[]): DataResult {
   const data = emptyData();
   for (const name of Object.keys(data) as (keyof typeof data)[])
     data[name] = sumOf(metrics, (one) => one.data[name]);
-  return {
-    ...data,
-    staleMs: Histogram.merge(
-      5,
-      metrics.map(({ staleAges }) => staleAges),
-    ).summary(),
-  };
+  const staleAges = Histogram.merge(metrics.map((one) => one.staleAges));
+  return { ...data, staleMs: staleAges.summary() };
 }

@@ -30,10 +30,7 @@ export function summariseGroup(
   const intervals = (group[0]?.intervals ?? []).map((_, index) =>
     mergeTallies(group.map((metrics) => metrics.intervals[index] as Tally)),
   );
-  const latencyMs = Histogram.merge(
-    7,
-    group.map(({ latency }) => latency),
-  ).summary();
+  const latencyMs = Histogram.merge(group.map(({ latency }) => latency)).summary();
   const sent = sumOf(intervals, (one) => one.sent);
   const good = sumOf(intervals, (one) => one.good);
   // A run that was stopped has not completed all its intervals.
