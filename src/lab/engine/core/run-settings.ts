@@ -33,8 +33,6 @@ export interface SimulationOptions {
   stopOnMiss?: boolean;
   /** Lifts the limits of the machines, and measures what the traffic asks of them. */
   demand?: DemandProbe;
-  /** Called after each interval of the time series, with the share of the run that is done. */
-  onProgress?: (share: number) => void;
 }
 
 /** The options with their defaults, and the lengths of the measurement window and of the warm-up before it. */

@@ -83,7 +83,7 @@ export class MetricsRecorder {
   #untilTrace = 1;
 
   constructor(sim: Simulation, design: Design, options: RecorderOptions) {
-    const { warmUpMs: from, ms, moments: count, watch, onProgress } = options;
+    const { warmUpMs: from, ms, moments: count, watch } = options;
     const intervalMs = ms / count;
     this.sim = sim;
     this.from = from;
@@ -107,7 +107,6 @@ export class MetricsRecorder {
     const endInterval = (done: number): void => {
       this.#sample();
       this.inFlight.push(watched?.instances.map(({ inFlight }) => inFlight) ?? []);
-      onProgress?.(done / count);
       this.stopped = done < count && (isCertainMiss?.(done) ?? false);
       if (done === count || this.stopped) this.#end();
       else
