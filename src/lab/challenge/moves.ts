@@ -1,10 +1,11 @@
 /** The small changes that the rules allow to a design. The search and “buy more of everything” are made of them. */
+import { reachable } from '../../shared/domain/reachable.ts';
 import { z } from '../../shared/domain/zod.ts';
 import type { Design } from '../model/design.ts';
 import { applyPrices } from '../model/prices.ts';
 import type { SimulationResult } from '../model/result.ts';
 import { admit } from './admit.ts';
-import { callRulesOf, callsOf, isRequired, rulesOf, settingSchemas } from './rules.ts';
+import { callRulesOf, callsOf, isRequired, mustKeep, rulesOf, settingSchemas } from './rules.ts';
 import type { Challenge, Choice, Parts, SettingRules } from './schema.ts';
 
 export interface DesignEdit {
@@ -155,14 +156,9 @@ export function withoutComponent(parts: Parts, id: string, bypass: boolean): Par
 }
 
 function withoutUnreachable(challenge: Challenge, parts: Parts): Parts {
-  const kept = new Set(
-    Object.keys(parts).filter((id) => {
-      const rules = rulesOf(challenge, id);
-      return rules && isRequired(rules);
-    }),
-  );
-  for (const id of kept) for (const { to } of callsOf(parts[id])) kept.add(String(to));
-  return Object.fromEntries(Object.entries(parts).filter(([id]) => kept.has(id)));
+  const required = Object.keys(parts).filter((id) => mustKeep(challenge, id));
+  const kept = reachable(required, (id) => callsOf(parts[id]).map(({ to }) => String(to)));
+  return Object.fromEntries(Object.entries(parts).filter(([id]) => kept.includes(id)));
 }
 
 /**

@@ -31,6 +31,11 @@ export const titleOf = ({ title, kind }: ComponentRules): string => title ?? kin
 
 export const isRequired = ({ required, kind }: ComponentRules): boolean => required || kind === 'clients';
 
+export function mustKeep(challenge: Challenge, id: string): boolean {
+  const rules = rulesOf(challenge, id);
+  return rules !== undefined && isRequired(rules);
+}
+
 /** The rules of a call. The callee's override the caller's, which override those for every call. */
 export function callRulesOf(challenge: Challenge, from: string, to: string): SettingRules {
   const layers = [challenge.calls, rulesOf(challenge, from)?.calls, rulesOf(challenge, to)?.called];

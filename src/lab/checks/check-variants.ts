@@ -2,7 +2,7 @@
 import { admit } from '../challenge/admit.ts';
 import { findBypasses } from '../challenge/evasions.ts';
 import { judgeScenario, normalScenario, type ScenarioVerdict, type Simulate } from '../challenge/judge.ts';
-import { isRequired, rulesOf } from '../challenge/rules.ts';
+import { mustKeep } from '../challenge/rules.ts';
 import type { Parts, Scenario } from '../challenge/schema.ts';
 import { neighboursOf, tricksOf } from '../challenge/tricks.ts';
 import { writeCalls } from '../challenge/write-order.ts';
@@ -35,8 +35,7 @@ export async function checkVariants(loaded: LoadedChallenge, simulate: Simulate)
     return undefined;
   };
 
-  const isKept = (id: string): boolean =>
-    [rulesOf(challenge, id)].some((rules) => rules && isRequired(rules));
+  const isKept = (id: string): boolean => mustKeep(challenge, id);
   const losesResponses = ({ faults }: Scenario): number =>
     Number(faults.some(({ does }) => does === 'lose-responses'));
   const tricks = references.flatMap((from) =>

@@ -1,12 +1,10 @@
+import { sum } from '../../shared/domain/sum.ts';
 import type { Design, ComponentFault } from './design.ts';
 import { countCalls, flowsOf, trafficOf } from './traffic.ts';
 
 /** The total arrival rate at a load factor. */
 export const ratePerSecond = ({ parts }: Design, load: number): number =>
-  Object.values(parts).reduce(
-    (sum, component) => sum + (component.kind === 'clients' ? component.perSecond : 0),
-    0,
-  ) * load;
+  sum(Object.values(parts).map((part) => (part.kind === 'clients' ? part.perSecond : 0))) * load;
 
 /** The mean number of calls per request if every cache lookup misses, for the stream that makes the most. */
 export const callsPerRequest = (design: Design): number =>

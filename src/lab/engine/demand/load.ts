@@ -1,4 +1,5 @@
 /** The load on one resource, and the period of a run in which it is highest. */
+import { groupBy } from '../../../shared/domain/group-by.ts';
 import { sum } from '../../../shared/domain/sum.ts';
 import type { Resource, ComponentSize } from '../../model/overload.ts';
 import type { ResourceWork } from './work-log.ts';
@@ -47,16 +48,10 @@ export function groupWork(
   work: readonly ResourceWork[],
   keyOf: (work: ResourceWork) => string | number | undefined,
 ): { ms: number; work: ResourceWork[] }[] {
-  const groups = new Map<string | number, { ms: number; work: ResourceWork[] }>();
-  for (const each of work) {
-    const key = keyOf(each);
-    if (key === undefined) continue;
-    const group = groups.get(key) ?? { ms: 0, work: [] };
-    group.ms += each.ms;
-    group.work.push(each);
-    groups.set(key, group);
-  }
-  return [...groups.values()].sort((a, b) => b.ms - a.ms);
+  const groups = groupBy(work, keyOf);
+  groups.delete(undefined);
+  const timed = [...groups.values()].map((group) => ({ ms: sum(group.map(({ ms }) => ms)), work: group }));
+  return timed.sort((a, b) => b.ms - a.ms);
 }
 
 /** A period is at least this long, and is compared as if it were this much longer, so that it does not win by chance. */

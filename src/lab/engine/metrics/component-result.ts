@@ -1,3 +1,4 @@
+import { sum } from '../../../shared/domain/sum.ts';
 import type { ComponentResult } from '../../model/result.ts';
 import type { ComponentState } from '../core/state.ts';
 
@@ -21,7 +22,6 @@ export function componentResult(
     ratio(instance.busyMs - (busyMsAtStart[instance.index] ?? 0), cores * ms),
   );
   const instanceMs = component.hasCores ? metrics.running.area(to) : 0;
-  const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
   const most = (values: readonly number[]): number => values.reduce((max, value) => Math.max(max, value), 0);
   const admittedMs = instances.map((instance) => instance.admittedMs);
   const network = ratio(most(instances.map(({ transferMs }) => transferMs)), ms);
@@ -67,12 +67,9 @@ export function componentResult(
   };
 }
 
-function connectionUsage(
-  { running: instances }: ComponentState,
-  max: number,
-): Pick<ComponentResult, 'connections'> {
-  const open = instances.reduce((sum, { connections: connected }) => sum + connected, 0);
-  return open > 0 ? { connections: open / (instances.length * max) } : {};
+function connectionUsage({ running }: ComponentState, max: number): Pick<ComponentResult, 'connections'> {
+  const open = sum(running.map(({ connections }) => connections));
+  return open > 0 ? { connections: open / (running.length * max) } : {};
 }
 
 /** Clamped, because rounding can make a tiny value negative. */
