@@ -102,25 +102,16 @@ export class DemandMeter implements DemandProbe {
 
   recordWait(request: Request, caller: ComponentState): void {
     const ms = caller.now() - request.arrivedAt;
-    this.#record(
-      this.usages.get(caller)?.held,
-      request,
-      caller.instances[0] as Instance,
-      ms,
-      this.#labels.wait,
-    );
+    this.#recordHeld(caller, request, ms, this.#labels.wait);
   }
 
   /** A request has held its slot without a call in progress. */
   recordIdle(request: Request, ms: number, label: WorkLabel): void {
-    const { component } = request;
-    this.#record(
-      this.usages.get(component)?.held,
-      request,
-      component.instances[0] as Instance,
-      ms,
-      () => label,
-    );
+    this.#recordHeld(request.component, request, ms, () => label);
+  }
+
+  #recordHeld(holder: ComponentState, request: Request, ms: number, labelOf: Labels['work']): void {
+    this.#record(this.usages.get(holder)?.held, request, holder.instances[0] as Instance, ms, labelOf);
   }
 
   /** -1 outside the measurement window. */

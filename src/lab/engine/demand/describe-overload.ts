@@ -40,19 +40,23 @@ const notableWorkerShare = 0.25;
 /** The headroom of a suggested size covers a machine with this many times the expected work. */
 const maxImbalance = 1.2;
 
-/** How to make a call cheaper, if it is wasteful. */
-export type SavingOf = (source: DemandSource) => string | undefined;
+/** What is known about the code that the learner has written for a design. */
+export interface LearnerCodeFacts {
+  /** Set if it assigns keys to shards and nodes. */
+  hasOwnRing?: boolean;
+  /** How to make a call cheaper, if it is wasteful. */
+  savingOf?: (source: DemandSource) => string | undefined;
+  /** Whether a source is a call in the handlers. */
+  isCall?: (source: DemandSource) => boolean;
+}
 
-interface Context {
+interface Context extends LearnerCodeFacts {
   name: string;
   usage: Usage;
   time: Timescale;
   choices: SizeChoices;
-  savingOf: SavingOf | undefined;
-  isCall: ((source: DemandSource) => boolean) | undefined;
   /** Set if a queue or a fallback may let the design pass with less capacity than the demand. */
   mayNeedLess: boolean;
-  hasOwnRing: boolean;
 }
 
 /** What the failed test has shown when it ran again with one alternative of each overload's sizes. */

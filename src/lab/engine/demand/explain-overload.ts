@@ -1,6 +1,6 @@
 /** Decides whether a run has failed for lack of capacity, and if so, makes that its explanation. */
 import { describeRetries } from '../../model/analysis/blame.ts';
-import { mayLackCapacity } from '../../model/analysis/capacity.ts';
+import { mayLackCapacity, type Result } from '../../model/analysis/capacity.ts';
 import { withLimitsHit } from '../../model/analysis/limits-hit.ts';
 import { highUtilisation } from '../../model/analysis/saturation.ts';
 import type { Component } from '../../model/components.ts';
@@ -8,13 +8,13 @@ import type { Design, ComponentFault } from '../../model/design.ts';
 import { targetsOf } from '../../model/fault-targets.ts';
 import type { Blame } from '../../model/findings.ts';
 import { displayName } from '../../model/format.ts';
-import { anySize, type DemandSource, type Overload, type SizeChoices } from '../../model/overload.ts';
-import type { ComponentResult, SimulationResult } from '../../model/result.ts';
+import { anySize, type Overload, type SizeChoices } from '../../model/overload.ts';
+import type { ComponentResult } from '../../model/result.ts';
 import { serviceLoads, workerLoad } from './compute-loads.ts';
 import type { DemandMeter, Usage } from './demand-meter.ts';
 import {
   describeOverload,
-  type SavingOf,
+  type LearnerCodeFacts,
   type SizeRerun,
   type UntriedOverload,
 } from './describe-overload.ts';
@@ -22,19 +22,12 @@ import { seriesOf, utilisationOf, type Load, type Timescale } from './load.ts';
 import { maxAlternatives } from './sizing.ts';
 import { machineLoad, rowLoad } from './store-loads.ts';
 
-type Result = SimulationResult & { gives?: Blame | undefined };
-
-interface Settings {
+interface Settings extends LearnerCodeFacts {
   design: Design;
   faults: readonly ComponentFault[];
   choices?: Record<string, SizeChoices> | undefined;
   /** Set if the blame must stay on its component, as in a lesson that names it. */
   keepsBlame?: boolean;
-  /** Set if the learner's code assigns keys to shards and nodes. */
-  hasOwnRing?: boolean;
-  savingOf?: SavingOf;
-  /** Whether a source is a call in the learner's handlers. */
-  isCall?: (source: DemandSource) => boolean;
 }
 
 /** A run that the caller makes with a `DemandMeter`, under the traffic of the failed one. */
@@ -164,13 +157,11 @@ function findOverloads(meter: DemandMeter, result: Result, settings: Settings): 
     const row = config.kind === 'database' && !mayLackOnlyCores ? rowLoad(config, usage, time) : undefined;
     const limit = id === result.gives?.part ? tooHigh.blamed : tooHigh.other;
     const context = {
+      ...settings,
       name: displayName(settings.design, id),
       usage,
       time,
       choices: settings.choices?.[id] ?? anySize,
-      savingOf: settings.savingOf,
-      isCall: settings.isCall,
-      hasOwnRing: settings.hasOwnRing ?? false,
       mayNeedLess: !awaited.has(id) || hasPatientCaller(settings.design, id),
     };
     const overloads: UntriedOverload[] = [];

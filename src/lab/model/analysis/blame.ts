@@ -17,10 +17,10 @@ import {
 } from './saturation.ts';
 import { callersFirst, trafficOf } from '../traffic.ts';
 
-const latencyRules: readonly ObjectiveViolation['rule'][] = ['p99Ms', 'faultP99Ms'];
-const errorRules: readonly ObjectiveViolation['rule'][] = ['errors', 'faultErrors'];
-const periodRules: readonly ObjectiveViolation['rule'][] = ['windowMs', 'recoverMs'];
-const backlogRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
+export const latencyRules: readonly ObjectiveViolation['rule'][] = ['p99Ms', 'faultP99Ms'];
+export const errorRules: readonly ObjectiveViolation['rule'][] = ['errors', 'faultErrors'];
+export const periodRules: readonly ObjectiveViolation['rule'][] = ['windowMs', 'recoverMs'];
+export const backlogRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
 
 /** The ID of the component in which the learner's code threw. */
 export const componentThatThrew = ({ parts }: Pick<SimulationResult, 'parts'>): string | undefined =>

@@ -1,20 +1,13 @@
 /** Whether a failed run may have lacked capacity, so that it is worth measuring its demand. */
 import type { Blame, ObjectiveViolation } from '../findings.ts';
 import type { FailureCause, IntervalResult, SimulationResult } from '../result.ts';
+import { backlogRules, errorRules, latencyRules, periodRules } from './blame.ts';
 import { saturatedUtilisation } from './objective.ts';
 import { highUtilisation } from './saturation.ts';
 
-type Result = SimulationResult & { gives?: Blame | undefined };
+export type Result = SimulationResult & { gives?: Blame | undefined };
 
-const capacityRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
-const requestRules: readonly ObjectiveViolation['rule'][] = [
-  'p99Ms',
-  'errors',
-  'windowMs',
-  'recoverMs',
-  'faultErrors',
-  'faultP99Ms',
-];
+const requestRules = [...latencyRules, ...errorRules, ...periodRules];
 const unrelatedFailures: readonly FailureCause[] = ['down', 'error', 'incomplete'];
 
 export function mayLackCapacity(result: Result): boolean {
@@ -29,9 +22,9 @@ export function mayLackCapacity(result: Result): boolean {
   // Work that is late can break an invariant before it misses any objective.
   if (!gives)
     return breaks(['invariant']) && Object.keys(result.parts).some((id) => staysSaturated(result, id));
-  if (breaks(capacityRules)) return true;
+  if (breaks(backlogRules)) return true;
   const isBroken = main?.part === gives.part && unrelatedFailures.includes(main.cause);
-  if (isBroken && !breaks(['p99Ms', 'faultP99Ms'])) return false;
+  if (isBroken && !breaks(latencyRules)) return false;
   return breaks(requestRules) && wasSaturated(result, gives.part);
 }
 
