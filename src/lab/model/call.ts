@@ -5,7 +5,10 @@ export const componentId = z
   .max(24)
   .regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'must be lower-case words joined by hyphens');
 
-const fields = {
+const tries = z.int().min(1).max(20);
+
+/** A call from one component to another, with its fan-out, timeout and retry policy. */
+export const callSchema = z.strictObject({
   to: componentId.describe('the ID of the component to call'),
   when: z
     .enum(['always', 'read', 'write', 'miss', 'fallback'])
@@ -83,15 +86,7 @@ const fields = {
     .boolean()
     .default(false)
     .describe('this call and those below it carry a reference instead of the operation’s payload'),
-};
-
-const timeoutMs = z.number().min(1).max(600_000).default(1_000).describe('the caller’s timeout');
-const tries = z.int().min(1).max(20);
-
-/** A call from one component to another, with its fan-out, timeout and retry policy. */
-export const callSchema = z.strictObject({
-  ...fields,
-  timeoutMs,
+  timeoutMs: z.number().min(1).max(600_000).default(1_000).describe('the caller’s timeout'),
   tries: tries.default(1).describe('includes the first one, so 1 means no retries'),
 });
 

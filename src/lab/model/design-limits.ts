@@ -2,7 +2,7 @@ import { sum } from '../../shared/domain/sum.ts';
 import type { Design } from './design.ts';
 import { footprintOf } from './analysis/footprint.ts';
 import { formatNumber } from '../../shared/domain/format.ts';
-import { machineCount } from './kinds.ts';
+import { maxMachineCount } from './kinds.ts';
 import { largestMachine } from './machines.ts';
 import { callsPerRequest } from './run-length.ts';
 import { trafficOf } from './traffic.ts';
@@ -49,12 +49,9 @@ export function findExcess(design: Design): string[] {
   const named = streams.filter(({ name }) => name !== undefined).length;
   if (named > designLimits.operations)
     return [`it has ${String(named)} operations: the maximum is ${String(designLimits.operations)}.`];
-  const machines = Object.values(design.parts).map((component) => {
-    if (component.kind === 'queue') return 1;
-    return component.kind === 'service'
-      ? (component.maxInstances ?? component.instances)
-      : machineCount(component);
-  });
+  const machines = Object.values(design.parts).map((part) =>
+    part.kind === 'queue' ? 1 : maxMachineCount(part),
+  );
   const distributions = new Map(
     streams.map(({ dataset, keys, skew }) => [[dataset, keys, skew].join(), keys]),
   );

@@ -27,6 +27,7 @@ interface KindFacts {
 }
 
 const backEnds = ['compute', 'cache', 'store', 'third-party'] as const;
+const guarded = ['cdn', ...backEnds] as const;
 
 export const kinds = {
   clients: {
@@ -43,20 +44,8 @@ export const kinds = {
   cache: { name: 'Cache', role: 'cache', hasCores: true, hasClient: true, callees: [] },
   database: { name: 'Database', role: 'store', hasCores: true, hasClient: true, callees: [] },
   queue: { name: 'Queue', role: 'compute', hasCores: true, hasClient: true, callees: backEnds },
-  limiter: {
-    name: 'Rate limiter',
-    role: 'proxy',
-    hasCores: false,
-    hasClient: false,
-    callees: ['cdn', ...backEnds],
-  },
-  breaker: {
-    name: 'Circuit breaker',
-    role: 'proxy',
-    hasCores: false,
-    hasClient: false,
-    callees: ['cdn', ...backEnds],
-  },
+  limiter: { name: 'Rate limiter', role: 'proxy', hasCores: false, hasClient: false, callees: guarded },
+  breaker: { name: 'Circuit breaker', role: 'proxy', hasCores: false, hasClient: false, callees: guarded },
   external: { name: 'External service', role: 'third-party', hasCores: false, hasClient: true, callees: [] },
   'object-store': { name: 'Object store', role: 'store', hasCores: false, hasClient: true, callees: [] },
 } satisfies Record<ComponentKind, KindFacts>;
@@ -97,3 +86,7 @@ export function machineCount(component: Component): number {
   if (component.kind === 'database') return component.shards * (1 + component.replicas);
   return component.kind === 'queue' ? component.workers : 1;
 }
+
+/** The same, if autoscaling has started all that it may. */
+export const maxMachineCount = (component: Component): number =>
+  (component.kind === 'service' ? component.maxInstances : undefined) ?? machineCount(component);

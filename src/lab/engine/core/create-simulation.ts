@@ -2,7 +2,7 @@ import type { Random } from '../../../kit/random.ts';
 import type { Call } from '../../model/call.ts';
 import type { Component } from '../../model/components.ts';
 import type { Design } from '../../model/design.ts';
-import { hasRole, isProxy, machineCount } from '../../model/kinds.ts';
+import { hasRole, isProxy, maxMachineCount } from '../../model/kinds.ts';
 import type { LearnerCode } from '../../model/learner-code.ts';
 import { bandwidthMbps } from '../../model/machines.ts';
 import { isRouted, keyCount } from '../../model/traffic.ts';
@@ -115,8 +115,7 @@ export function capacityOf(
   // Placeholder values: a component without cores never uses them.
   if (!('cores' in config)) return { count: 1, cores: 1, slots: 1, maxBacklog: 0 };
   const { cores, slots, queue: maxBacklog } = config;
-  const count = (config.kind === 'service' ? config.maxInstances : undefined) ?? machineCount(config);
-  return { count, cores, slots, maxBacklog };
+  return { count: maxMachineCount(config), cores, slots, maxBacklog };
 }
 
 /** The callers that cannot tell which instances are alive: those outside, and the proxies before a balancer. */

@@ -2,7 +2,7 @@ import { formatNumber, formatPercent, plural } from '../../../shared/domain/form
 import { targetsOf } from '../../model/fault-targets.ts';
 import type { Design, ComponentFault } from '../../model/design.ts';
 import type { Component } from '../../model/components.ts';
-import { machineCount } from '../../model/kinds.ts';
+import { maxMachineCount } from '../../model/kinds.ts';
 import { saturatedUtilisation } from '../../model/analysis/objective.ts';
 import { utilisationOf } from '../../model/analysis/saturation.ts';
 import type { ComponentLogEntry } from '../core/state.ts';
@@ -90,7 +90,7 @@ function describeVictims(
 function candidateCount(component: Component, role: ComponentFault['role']): number {
   if (component.kind === 'database' && role !== 'hottest')
     return component.shards * (role === 'primary' ? 1 : component.replicas);
-  return (component.kind === 'service' ? component.maxInstances : undefined) ?? machineCount(component);
+  return maxMachineCount(component);
 }
 
 /** The sentences for the start and the end of a fault. */
