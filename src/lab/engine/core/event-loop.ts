@@ -103,17 +103,9 @@ function startClients(
   sim: Simulation,
   dispatcher: Dispatcher,
   recorder: MetricsRecorder,
-  { load, seed, warmUpMs, ms }: RunSettings,
+  settings: RunSettings,
 ): Clients[] {
-  const rng = random(seed);
-  const sources = sim.operations.map((operation) => {
-    const { clients, name = 'asks' } = operation.traffic;
-    return new Clients(operation, sim, dispatcher, {
-      load,
-      dayMs: warmUpMs + ms,
-      rng: rng.fork(`${clients} ${name}`),
-    });
-  });
+  const sources = sim.operations.map((operation) => new Clients(operation, sim, dispatcher, settings));
   sim.onRequestSent = (request) => {
     recorder.recordSent(request);
     sim.observer?.requestSent(request);

@@ -76,7 +76,7 @@ export function judgeSeries(
   const recovery = { fromMs: to * intervalMs, isLate: lastMiss >= to, isVisible: to < intervals.length };
   const violations = suspends
     ? [
-        ...judgeRecovery(stability, { recoverMs, ...recovery }),
+        ...judgeRecovery(stability, recoverMs, recovery),
         ...judgeErrors('faultErrors', atFault.errors, faultErrors, ` from ${period}`),
         ...judgeLatency('faultP99Ms', atFault.p99Ms, faultP99Ms, ` from ${period}`),
       ]
@@ -129,12 +129,8 @@ function describe({ intervals, intervalMs }: Series, window: Window | undefined)
 
 function judgeRecovery(
   { recovered, recoveryMs }: Stability,
-  {
-    recoverMs,
-    fromMs,
-    isLate,
-    isVisible,
-  }: { recoverMs: number; fromMs: number; isLate: boolean; isVisible: boolean },
+  recoverMs: number,
+  { fromMs, isLate, isVisible }: { fromMs: number; isLate: boolean; isVisible: boolean },
 ): ObjectiveViolation[] {
   const allowed = formatDuration(recoverMs);
   if (!isVisible)

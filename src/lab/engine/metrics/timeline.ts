@@ -10,10 +10,9 @@ import type { IntervalResult } from '../../model/result.ts';
 import { formatCount, displayName } from '../../model/format.ts';
 import type { TimelineEntry } from '../../model/findings.ts';
 
-/** A component saturates at this utilisation. For hysteresis, it recovers only below `recovered`. */
-const saturated = saturatedUtilisation;
+/** For hysteresis, a saturated component recovers only below this utilisation. */
 const recovered = 0.85;
-/** The same for the error rate of an interval. */
+/** The error rate of an interval is high from the first of these, until it falls below the second. */
 const highErrorRate = 0.1;
 const lowErrorRate = 0.02;
 
@@ -159,7 +158,7 @@ function saturationEvents(design: Design, part: string, moments: IntervalResult[
   return thresholdCrossings(
     moments,
     (moment) => (isQueue ? (moment.slots?.[part] ?? 0) : utilisationOf(moment, part)),
-    [saturated, recovered],
+    [saturatedUtilisation, recovered],
     ({ outages }) => `${name}: saturated, with all ${outages?.[part] ? 'remaining ' : ''}${what} in use.`,
     `${name}: no longer saturated.`,
   ).map((entry) => ({ ...entry, part }));

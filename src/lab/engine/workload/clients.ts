@@ -1,4 +1,4 @@
-import type { Random } from '../../../kit/random.ts';
+import { random } from '../../../kit/random.ts';
 import type { ComponentOf } from '../../model/components.ts';
 import { PersistentConnections, firstService } from './persistent-connections.ts';
 import { encodeFailure } from '../core/failure.ts';
@@ -8,6 +8,7 @@ import { hasPayload, notJudged, ownRead, read, sameKey, thinking, write } from '
 import type { Dispatcher } from '../core/dispatcher.ts';
 import type { OperationState } from './operation-state.ts';
 import { sampleKey } from './key-distribution.ts';
+import type { RunSettings } from '../core/run-settings.ts';
 import type { Simulation } from '../core/simulation.ts';
 import type { Request, ComponentState, Instance } from '../core/state.ts';
 
@@ -24,13 +25,6 @@ export interface TrafficChange {
   surge: number;
   flood: number;
   hotShare: number;
-}
-
-interface ClientOptions {
-  load: number;
-  /** The period of the daily traffic curve. */
-  dayMs: number;
-  rng: Random;
 }
 
 /**
@@ -50,6 +44,7 @@ export class Clients {
   /** Shared by all operations of the component. */
   connections: PersistentConnections | undefined;
   readonly #config: ComponentOf<'clients'>;
+  /** The period of the daily traffic curve. */
   readonly #dayMs: number;
   #tenants = 1;
   #daily = 0;
@@ -65,16 +60,17 @@ export class Clients {
     operation: OperationState,
     sim: Simulation,
     dispatcher: Dispatcher,
-    { load, dayMs, rng }: ClientOptions,
+    { load, seed, warmUpMs, ms }: RunSettings,
   ) {
-    const { clients, perSecond } = operation.traffic;
+    const { clients, perSecond, name = 'asks' } = operation.traffic;
+    const rng = random(seed).fork(`${clients} ${name}`);
     const component = sim.components.find(({ id }) => id === clients) as ComponentState;
     this.component = component;
     this.operation = operation;
     this.#config = component.config as ComponentOf<'clients'>;
     this.#sim = sim;
     this.#dispatcher = dispatcher;
-    this.#dayMs = dayMs;
+    this.#dayMs = warmUpMs + ms;
     this.#tenants = this.#config.tenants;
     this.#daily = this.#config.daily;
     this.rate = (perSecond * load) / 1_000;

@@ -1,4 +1,4 @@
-import { isPassedThrough, machineCount } from '../../model/kinds.ts';
+import { machineCount } from '../../model/kinds.ts';
 import type { Rng } from '../random/rng.ts';
 import { nextInRotation } from '../core/routing.ts';
 import { connect, reconnecting } from '../core/request.ts';
@@ -130,6 +130,6 @@ export class PersistentConnections {
 /** The service that holds the connections of clients, if there is one. */
 export function firstService(clients: ComponentState): ComponentState | undefined {
   let current: ComponentState | undefined = clients.calls[0]?.to;
-  while (current && isPassedThrough(current.config.kind)) current = current.calls[0]?.to;
+  while (current?.isPassedThrough) current = current.calls[0]?.to;
   return current?.config.kind === 'service' ? current : undefined;
 }
