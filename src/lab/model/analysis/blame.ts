@@ -5,7 +5,7 @@ import type { Activity, Blame, Explanation, TimeBreakdown, ObjectiveViolation } 
 import { formatDuration, formatPercent } from '../../../shared/domain/format.ts';
 import { displayName, formatPeriod } from '../format.ts';
 import { isProxy } from '../kinds.ts';
-import { saturatedUtilisation } from './objective.ts';
+import { backlogRules, errorRules, latencyRules, periodRules, saturatedUtilisation } from './objective.ts';
 import type { ComponentResult, FailedRequests, IntervalResult, SimulationResult } from '../result.ts';
 import {
   describeOutage,
@@ -16,11 +16,6 @@ import {
   utilisationOf,
 } from './saturation.ts';
 import { callersFirst, trafficOf } from '../traffic.ts';
-
-export const latencyRules: readonly ObjectiveViolation['rule'][] = ['p99Ms', 'faultP99Ms'];
-export const errorRules: readonly ObjectiveViolation['rule'][] = ['errors', 'faultErrors'];
-export const periodRules: readonly ObjectiveViolation['rule'][] = ['windowMs', 'recoverMs'];
-export const backlogRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
 
 /** The ID of the component in which the learner's code threw. */
 export const componentThatThrew = ({ parts }: Pick<SimulationResult, 'parts'>): string | undefined =>

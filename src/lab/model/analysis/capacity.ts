@@ -1,8 +1,7 @@
 /** Whether a failed run may have lacked capacity, so that it is worth measuring its demand. */
 import type { Blame, ObjectiveViolation } from '../findings.ts';
 import type { FailureCause, IntervalResult, SimulationResult } from '../result.ts';
-import { backlogRules, errorRules, latencyRules, periodRules } from './blame.ts';
-import { saturatedUtilisation } from './objective.ts';
+import { backlogRules, errorRules, latencyRules, periodRules, saturatedUtilisation } from './objective.ts';
 import { highUtilisation } from './saturation.ts';
 
 export type Result = SimulationResult & { gives?: Blame | undefined };

@@ -7,6 +7,11 @@ import { machineCount } from '../kinds.ts';
 import { largestMachine } from '../machines.ts';
 import type { ComponentResult, OperationResult, SimulationResult } from '../result.ts';
 
+export const latencyRules: readonly ObjectiveViolation['rule'][] = ['p99Ms', 'faultP99Ms'];
+export const errorRules: readonly ObjectiveViolation['rule'][] = ['errors', 'faultErrors'];
+export const periodRules: readonly ObjectiveViolation['rule'][] = ['windowMs', 'recoverMs'];
+export const backlogRules: readonly ObjectiveViolation['rule'][] = ['overload', 'backlog', 'queuedMs'];
+
 /** The utilisation at which a component counts as saturated. */
 export const saturatedUtilisation = 0.97;
 
