@@ -256,6 +256,8 @@ export const derivedDesign = {
     .describe('edits to the handlers of `from`; each `replace` must match once'),
 };
 
+export type DerivedDesign = z.infer<z.ZodObject<typeof derivedDesign>>;
+
 /** The schema of `references.yaml`: passing designs by name. */
 export const referencesSchema = z.record(
   slugSchema,
@@ -284,9 +286,8 @@ export const soundTricksSchema = z.record(z.string(), sentence);
 /** The components of a design by ID, as written: not validated, and without the challenge's fixed settings. */
 export type Parts = Record<string, Record<string, unknown>>;
 
-export type Reference = Omit<z.infer<typeof referencesSchema>[string], 'from' | 'parts' | 'handlers'> &
-  NamedDesign;
-export type ChallengeImpostor = Omit<z.infer<typeof impostorsSchema>[string], 'from' | 'parts' | 'handlers'> &
+export type Reference = Omit<z.infer<typeof referencesSchema>[string], keyof DerivedDesign> & NamedDesign;
+export type ChallengeImpostor = Omit<z.infer<typeof impostorsSchema>[string], keyof DerivedDesign> &
   NamedDesign;
 
 export interface NamedDesign {

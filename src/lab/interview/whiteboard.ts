@@ -1,6 +1,6 @@
 /** The questions of an interview at the whiteboard, in which the learner chooses among designs instead of writing code. */
 import { z } from '../../shared/domain/zod.ts';
-import { derivedDesign, slugSchema, type Parts } from '../challenge/schema.ts';
+import { derivedDesign, slugSchema, type DerivedDesign, type Parts } from '../challenge/schema.ts';
 
 const approachSchema = z.strictObject({
   say: z.string().min(20).max(360).describe('the approach, as a candidate would state it'),
@@ -46,7 +46,7 @@ export const whiteboardQuestionSchema = z.strictObject({
 export type WrittenQuestion = z.infer<typeof whiteboardQuestionSchema>;
 
 /** One answer to a question, with the design that implements it. */
-export interface Approach extends Omit<z.infer<typeof approachSchema>, 'from' | 'parts' | 'handlers'> {
+export interface Approach extends Omit<z.infer<typeof approachSchema>, keyof DerivedDesign> {
   id: string;
   parts: Parts;
   handlers: string;

@@ -18,8 +18,8 @@ import {
   slugSchema,
   soundTricksSchema,
   type Challenge,
-  type HandlerEdit,
   type ChallengeImpostor,
+  type DerivedDesign,
   type NamedDesign,
   type Reference,
   type Scenario,
@@ -34,7 +34,6 @@ import {
 import { interviewScriptSchema, type InterviewScript } from '../interview/script.ts';
 import type { WhiteboardQuestion } from '../interview/whiteboard.ts';
 import { applyChange } from '../model/change.ts';
-import type { DesignChange } from '../model/design.ts';
 import { violationRules } from '../model/findings.ts';
 import { orStandIn } from '../../shared/loaders/mistakes.ts';
 import { cachedInBuild } from '../../shared/loaders/build-cache.ts';
@@ -142,11 +141,8 @@ export async function loadChallenge(
   const error = (): CourseError => folderError(dir, problems, hint);
   const readYaml = <T>(name: string, schema: z.ZodType<T>, list = problems): Promise<T | undefined> =>
     readDataFile(dir, name, schema, list, guidePage('challenge-files.md'));
-  const readOptionalYaml = async <T>(
-    name: string,
-    schema: z.ZodType<T>,
-    list = problems,
-  ): Promise<T | undefined> => (existsSync(join(dir, name)) ? readYaml(name, schema, list) : undefined);
+  const readOptionalYaml: typeof readYaml = async (name, schema, list) =>
+    existsSync(join(dir, name)) ? readYaml(name, schema, list) : undefined;
   const report = (place: string, found: readonly string[], list = problems): void =>
     void list.push(...found.map((text) => `${place}: ${text}`));
   const readText = async (name: string, list = problems): Promise<string> => {
@@ -233,11 +229,7 @@ export async function loadChallenge(
   const derive = async (
     folder: 'references' | 'impostors',
     name: string,
-    {
-      from,
-      parts: change,
-      handlers: edits,
-    }: { from: string; parts: DesignChange['parts']; handlers: HandlerEdit[] },
+    { from, parts: change, handlers: edits }: DerivedDesign,
   ): Promise<NamedDesign> => {
     const place = `\`${folder}.yaml\`, \`${name}\``;
     const list = folder === 'impostors' ? sideProblems : problems;
