@@ -1,6 +1,6 @@
 /** Records one run of a design's handler, in the sandbox. `src/lab/handlers/stepping/` says which, and how it ends. */
 import type { RecordedStep, StoreCall } from '../../shared/domain/steps/recording.ts';
-import type { AttemptRecorder, Settlement, StepTarget } from '../../shared/domain/steps/attempt-recorder.ts';
+import type { StepTarget } from '../../shared/domain/steps/attempt-recorder.ts';
 import { summarise } from './javascript/heap.ts';
 import { labels } from './javascript/inspect.ts';
 import { isPromise } from './javascript/promises.ts';
@@ -17,10 +17,18 @@ const listedCalls = 150;
 /** A handler that is known not to end is stopped after this many steps. */
 const endlessSteps = 100_000;
 
-export class HandlerRecorder implements AttemptRecorder {
+/** What a function has returned or thrown, as text. */
+interface Settlement {
+  outcome: string;
+  hasThrown: boolean;
+}
+
+export class HandlerRecorder {
+  /** The globals that instrumented handlers need. */
   readonly globals: object;
   settlement: Settlement | undefined;
   lastLine: number | undefined;
+  /** The number of steps after which it has stopped an endless handler. */
   stoppedAfter: number | undefined;
   readonly #target: StepTarget;
   readonly #log = new StepLog();
@@ -62,6 +70,7 @@ export class HandlerRecorder implements AttemptRecorder {
     return this.#log.steps.length > 0;
   }
 
+  /** Calls the handler to record. */
   start(handler: () => unknown, input: unknown): unknown {
     this.#input = summarise(input);
     try {
@@ -74,14 +83,17 @@ export class HandlerRecorder implements AttemptRecorder {
     }
   }
 
+  /** Runs other code of the learner's, which a call of the recorded handler may start at once. */
   runOther<T>(work: () => T): T {
     return this.#run(work, false);
   }
 
+  /** Makes a callback a part of the handler that is running. */
   bind<T>(callback: T): T {
     return runningFrame()?.bind(callback) ?? callback;
   }
 
+  /** Shows this text instead of the object's contents. */
   label(object: object, text: string): void {
     labels.set(object, text);
   }
@@ -92,6 +104,7 @@ export class HandlerRecorder implements AttemptRecorder {
     this.#callLog.print(texts.join(' '));
   }
 
+  /** The returned call gets its outcome when `result` settles. */
   addCall(
     name: string,
     args: readonly unknown[],
@@ -110,6 +123,7 @@ export class HandlerRecorder implements AttemptRecorder {
     return call;
   }
 
+  /** The recording as JSON. */
   finish(ending: string): string {
     const { steps, calls } = this.#log;
     const storeCallCount = this.#storeCalls.length;

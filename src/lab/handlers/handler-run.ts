@@ -21,7 +21,7 @@ import { Processes } from './system/processes.ts';
 import { clearSharedState, loadHandlers, type Instantiate } from './system/realm.ts';
 import { keepTicking, tickFor, type TickDelay } from './system/schedules.ts';
 import type { Injector, SentCall } from './search/injector.ts';
-import type { AttemptRecorderClass } from '../../shared/domain/steps/attempt-recorder.ts';
+import type { HandlerRecorder } from '../../grading/steps/handler-recorder.ts';
 import { Journal } from './story/journal.ts';
 import { SimulatedDatabase } from './stores/database.ts';
 import { codeName } from './values.ts';
@@ -40,7 +40,7 @@ export interface Code {
   /** Called after each event, to show that no handler is in a loop. */
   onStep?: () => void;
   /** The sandbox's recorder of steps, and what reports to it during a recording. */
-  Recorder?: AttemptRecorderClass;
+  Recorder?: typeof HandlerRecorder;
   observer?: RunState['observer'];
   /** Set in a run that records the histories of its items. */
   itemLog?: Journal['items'];

@@ -1,17 +1,17 @@
 /** Connects the recorder to a simulation, and picks one run of a handler out of it. */
 import type { HandlerObserver, Invocation } from '../invocation.ts';
 import type { TrailStep } from '../trail.ts';
-import type { AttemptRecorder } from '../../../shared/domain/steps/attempt-recorder.ts';
+import type { HandlerRecorder } from '../../../grading/steps/handler-recorder.ts';
 
 type Callable = (...args: unknown[]) => unknown;
 
 export class AttemptObserver implements HandlerObserver {
   /** Set once the chosen run has started. */
   invocation: Invocation | undefined;
-  readonly #recorder: AttemptRecorder;
+  readonly #recorder: HandlerRecorder;
   readonly #number: number;
 
-  constructor(recorder: AttemptRecorder, number: number) {
+  constructor(recorder: HandlerRecorder, number: number) {
     this.#recorder = recorder;
     this.#number = number;
   }

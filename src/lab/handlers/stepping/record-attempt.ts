@@ -1,14 +1,10 @@
 /** Repeats a simulation with instrumented handlers, until one run of a handler has ended. */
+import type { HandlerRecorder } from '../../../grading/steps/handler-recorder.ts';
 import { formatDuration, plural } from '../../../shared/domain/format.ts';
-import type {
-  AttemptRef,
-  StepTarget,
-  AttemptRecorder,
-} from '../../../shared/domain/steps/attempt-recorder.ts';
+import type { AttemptRef, StepTarget } from '../../../shared/domain/steps/attempt-recorder.ts';
 import type { Code } from '../handler-run.ts';
 import type { Invocation } from '../invocation.ts';
 import { repeatRun, type RunRecipe } from '../prepare-run.ts';
-import type { HandlerAttempt } from '../trail.ts';
 import { AttemptObserver } from './attempt-observer.ts';
 import { digestOf, isComplete } from './attempt-ref.ts';
 
@@ -39,7 +35,7 @@ export async function* recordAttempt(
   }
   const { invocation } = observer;
   if (!invocation || !recorder.hasSteps) return { refusal: 'noSteps' };
-  if (!isSame(invocation.attempt, target.attempt)) return { refusal: 'differs' };
+  if (digestOf(invocation.attempt, target.attempt) !== target.attempt.digest) return { refusal: 'differs' };
   return { json: recorder.finish(describeEnding(invocation, recorder)) };
 }
 
@@ -49,12 +45,8 @@ function isOver({ attempt, isDead }: Invocation, ref: AttemptRef): boolean {
   return attempt.calls.length >= ref.callCount && isComplete(attempt);
 }
 
-function isSame(attempt: HandlerAttempt, ref: AttemptRef): boolean {
-  return digestOf(attempt, ref) === ref.digest;
-}
-
 /** If the handler has returned or thrown, the value follows this text. */
-function describeEnding({ attempt, isKilled, isDead, run }: Invocation, recorder: AttemptRecorder): string {
+function describeEnding({ attempt, isKilled, isDead, run }: Invocation, recorder: HandlerRecorder): string {
   const { settlement, lastLine, stoppedAfter } = recorder;
   if (stoppedAfter) return `It was still running after ${plural(stoppedAfter, 'step')}, and was stopped.`;
   const time = formatDuration((attempt.ending?.at ?? run.now()) - attempt.startedAt);
