@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../shared/domain/partition-point.ts';
 import { truncate } from '../../shared/domain/text.ts';
 import { happensBefore } from '../../kit/sim/happens-before.ts';
 import { formatTrace, formattedEventIndices } from '../../kit/sim/format-trace.ts';
@@ -67,16 +68,8 @@ export const modelOf = (trace: Trace, spreadEvents = false): TraceModel => {
 };
 
 /** The last step at or before `time` (ms), or -1 if there is none. */
-export const stepAt = ({ trace, told }: TraceModel, time: number): number => {
-  let low = 0;
-  let high = told.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((trace.events[told[middle] ?? 0]?.at ?? 0) <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-};
+export const stepAt = ({ trace, told }: TraceModel, time: number): number =>
+  partitionPoint(told, (index) => (trace.events[index]?.at ?? 0) <= time) - 1;
 
 /**
  * The index of a step's last event. Events without a line of text, such as setting a timer, belong to the

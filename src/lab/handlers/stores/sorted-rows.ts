@@ -1,3 +1,5 @@
+import { partitionPoint } from '../../../shared/domain/partition-point.ts';
+
 /** A stored row. It is never changed, so copies of a shard and the history can share it. */
 export type StoredRow = Readonly<Record<string, unknown>>;
 
@@ -21,18 +23,6 @@ export function compareRows(
 
 /** Small enough to insert into quickly, like a page of a B-tree. */
 const pageSize = 128;
-
-/** The first position in `items` at which `isBefore` is false. */
-export function partitionPoint<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isBefore(items[middle] as Item)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 /** An index: rows in the order of some columns, which together are unique. */
 export class SortedRows {

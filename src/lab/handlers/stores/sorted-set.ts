@@ -1,9 +1,10 @@
+import { partitionPoint } from '../../../shared/domain/partition-point.ts';
 import { isRecord } from '../../../shared/domain/is-record.ts';
 import { print } from '../../../kit/stories/print.ts';
 import type { Scored } from '../handler-api.ts';
 import { UsageError } from '../values.ts';
 import { expectType, types } from './options.ts';
-import { compareValues, partitionPoint } from './sorted-rows.ts';
+import { compareValues } from './sorted-rows.ts';
 
 type Member = Scored['member'];
 

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../../../shared/domain/partition-point.ts';
 import {
   isItem,
   type Entry,
@@ -27,14 +28,8 @@ export function versionsOf(steps: readonly RecordedStep[]): Versions {
 export function heapAt(versions: Versions, position: number): Heap {
   return (ref) => {
     const states = versions.get(ref) ?? [];
-    let low = 0;
-    let high = states.length;
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      if ((states[middle]?.step ?? 0) <= position) low = middle + 1;
-      else high = middle;
-    }
-    return states[low - 1]?.state;
+    const count = partitionPoint(states, ({ step }) => step <= position);
+    return states[count - 1]?.state;
   };
 }
 
