@@ -1,3 +1,4 @@
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import type { Knob } from './knobs.ts';
 
 /** A knob with a compound value, which a link may specify only partly correctly. */
@@ -34,7 +35,9 @@ export function fragmentOf<K extends Knobs>(id: string, knobs: K, state: StateOf
 
 /** The serialised state of each widget in a fragment, by widget ID. */
 export function statesIn(fragment: string): Map<string, string> {
-  const parts = safeDecode(fragment.replace(/^#/, '')).split('&');
+  const encoded = fragment.replace(/^#/, '');
+  const decoded = orUndefined(() => decodeURIComponent(encoded)) ?? encoded;
+  const parts = decoded.split('&');
   return new Map(
     parts
       .filter((part) => part.startsWith(prefix) && part.includes('='))
@@ -76,12 +79,4 @@ function paramsIn(fragment: string, id: string): Map<string, string> | undefined
     pairs &&
     new Map(pairs.map((pair) => pair.split('=')).map(([name = '', ...rest]) => [name, rest.join('=')]))
   );
-}
-
-function safeDecode(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -1,3 +1,4 @@
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import type { FaultKind } from '../../kit/sim/fault.ts';
 import type { Schedule } from '../../kit/sim/schedule.ts';
 import type { Trace, TraceEvent } from '../../kit/sim/trace.ts';
@@ -105,10 +106,6 @@ export const isTrace = (value: unknown): value is Trace => {
 
 /** Parses a trace. Returns undefined if the JSON is malformed or fails `isTrace`. */
 export const readTrace = (json: string): Trace | undefined => {
-  try {
-    const value: unknown = JSON.parse(json);
-    return isTrace(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = orUndefined((): unknown => JSON.parse(json));
+  return isTrace(value) ? value : undefined;
 };

@@ -1,4 +1,5 @@
 /** Finds the call that went wrong, from the failure's fields. */
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import type { Failure } from '../../shared/domain/report.ts';
 import type {
   Bookmark,
@@ -18,11 +19,7 @@ const traceSchema = z.object({
 });
 
 function readTrace(text = ''): z.infer<typeof traceSchema> {
-  try {
-    return traceSchema.parse(JSON.parse(text));
-  } catch {
-    return { events: [] };
-  }
+  return orUndefined(() => traceSchema.parse(JSON.parse(text))) ?? { events: [] };
 }
 
 const faultKinds = new Set(['crash', 'pause', 'resume']);

@@ -1,4 +1,5 @@
 /** Validates what the recorder sends. It shares its sandbox with the learner's code, so it is not trusted. */
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import type { RecordedStep, RawRecording } from '../../shared/domain/steps/recording.ts';
 import { count, recordingSchema } from '../../shared/domain/steps/recording-schemas.ts';
 import { z } from '../../shared/domain/zod.ts';
@@ -38,9 +39,6 @@ function isConsistent({ calls, steps, handler, focus = 0 }: RawRecording): boole
 
 /** Undefined if the text is not a valid result. */
 export function readResult(text: string): StepsResult | undefined {
-  try {
-    return text.length > maxLength ? undefined : resultSchema.parse(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
+  if (text.length > maxLength) return undefined;
+  return orUndefined(() => resultSchema.parse(JSON.parse(text)));
 }
