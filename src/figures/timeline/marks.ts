@@ -1,3 +1,4 @@
+import { groupBy } from '../../shared/domain/group-by.ts';
 import type { TimelineMark } from '../../kit/sim/timeline.ts';
 import type { Geometry } from './geometry.ts';
 import type { Scale } from './scale.ts';
@@ -20,11 +21,7 @@ export const markPaths = (
   { y }: Geometry,
   scale: Scale,
 ): [kind: TimelineMark['kind'], d: string][] => {
-  const paths = new Map<TimelineMark['kind'], string[]>();
-  for (const { kind, node, at } of marks) {
-    const path = paths.get(kind) ?? [];
-    paths.set(kind, path);
-    path.push(`M${(at * scale).toFixed(1)} ${y(node)}${markShapes[kind]}`);
-  }
-  return [...paths].map(([kind, d]) => [kind, d.join('')]);
+  const pathOf = ({ kind, node, at }: TimelineMark): string =>
+    `M${(at * scale).toFixed(1)} ${y(node)}${markShapes[kind]}`;
+  return [...groupBy(marks, ({ kind }) => kind)].map(([kind, alike]) => [kind, alike.map(pathOf).join('')]);
 };

@@ -1,3 +1,4 @@
+import { groupBy } from '../../shared/domain/group-by.ts';
 import { partitionPoint } from '../../shared/domain/partition-point.ts';
 import { truncate } from '../../shared/domain/text.ts';
 import { happensBefore } from '../../kit/sim/happens-before.ts';
@@ -30,11 +31,7 @@ const maxLineLength = 300;
 const spreadSimultaneous = (trace: Trace): Trace => {
   const { schedule, events } = trace;
   const told = new Set(formattedEventIndices(trace));
-  const counts = new Map<number, number>();
-  for (const index of told) {
-    const at = events[index]?.at ?? 0;
-    counts.set(at, (counts.get(at) ?? 0) + 1);
-  }
+  const byTime = groupBy([...told], (index) => events[index]?.at);
   let last = -1;
   let rank = -1;
   const spread = events.map((event, index) => {
@@ -43,7 +40,7 @@ const spreadSimultaneous = (trace: Trace): Trace => {
       rank = -1;
     }
     if (told.has(index)) rank += 1;
-    return { ...event, at: event.at + Math.max(0, rank) / (counts.get(event.at) ?? 1) };
+    return { ...event, at: event.at + Math.max(0, rank) / (byTime.get(event.at)?.length ?? 1) };
   });
   return { schedule: { ...schedule, until: schedule.until + 1 }, events: spread };
 };

@@ -1,4 +1,5 @@
 /** The story of one action, and the calls in it that the learner can make fail. */
+import { groupBy } from '../../../shared/domain/group-by.ts';
 import { plural } from '../../../shared/domain/format.ts';
 import type { StoryRow, StoryStep } from '../../model/handler-findings.ts';
 import type { Stop } from '../findings.ts';
@@ -29,10 +30,8 @@ export function tellAction(state: RunState, activity: Activity): ActionOutcome {
   const trails = chooseTrails(activity);
   const evidence = trails.slice(0, maxLanes);
   const counted = invocations.filter(({ role }) => !isRequest && role !== 'service');
-  const notes = [...new Set(counted.map(({ handler }) => handler))].map((name) => {
-    const runs = counted.filter(({ handler }) => handler === name);
-    return `\`${name}\` ran ${plural(runs.length, 'time')}.`;
-  });
+  const byHandler = groupBy(counted, ({ handler }) => handler);
+  const notes = [...byHandler].map(([name, runs]) => `\`${name}\` ran ${plural(runs.length, 'time')}.`);
   const hasHiddenRuns = counted.some(({ causes }) => !causes.some((trail) => trails.includes(trail)));
   if (hasHiddenRuns) notes.push('Runs with the same results are shown once.');
   if (trails.length > maxLanes)
@@ -64,14 +63,10 @@ function repeatsResult({ isWrite, before, after }: StoryRow, { rows, result }: S
 function chooseTrails({ trails, calls, stop, isRequest }: Activity): Trail[] {
   const active = trails.filter(({ steps, logs }) => steps.length + logs.length > 0);
   const requests = active.filter(({ isJob }) => !isJob).reverse();
-  const jobsByResults = new Map<string, Trail>();
-  for (const job of active.filter(({ isJob }) => isJob)) {
-    const results = JSON.stringify(
-      job.steps.map(({ handler, call, result, note }) => [handler, call, result, note]),
-    );
-    if (!jobsByResults.has(results)) jobsByResults.set(results, job);
-  }
-  const jobs = [...jobsByResults.values()];
+  const resultsOf = ({ steps }: Trail): string =>
+    JSON.stringify(steps.map(({ handler, call, result, note }) => [handler, call, result, note]));
+  const activeJobs = active.filter(({ isJob }) => isJob);
+  const jobs = [...groupBy(activeJobs, resultsOf).values()].map(([first]) => first);
   const writes = new Set(calls.filter(({ isWrite }) => isWrite).map(({ step }) => step));
   const faulted = jobs.filter(({ steps }) => steps.some(({ isFault }) => isFault));
   const writers = jobs.filter(({ steps }) => steps.some((step) => writes.has(step)));

@@ -1,6 +1,6 @@
 /** Decides which histories follow from one that has passed, and in which order they are tried. */
+import { groupBy } from '../../../shared/domain/group-by.ts';
 import type { RaceOrder, RecordedHistory } from '../../model/handler-findings.ts';
-import type { Invocation } from '../invocation.ts';
 import type { FaultKind } from '../workload.ts';
 import { faultKinds, faultRules, pausingFaults, secondFaults } from './faults.ts';
 import type { HistoryTiming, InjectionPlan, SentCall } from './injector.ts';
@@ -131,13 +131,10 @@ function extend(parent: Candidate, calls: readonly SentCall[], faults: readonly 
 
 /** A schedule repeats its calls at every tick. One run of a job stands for all that got the same answers. */
 export function withoutIdleJobs(calls: readonly SentCall[]): SentCall[] {
-  const answers = new Map<Invocation, string>();
-  for (const call of calls.filter(({ caller }) => caller === 'job')) {
-    const earlier = answers.get(call.invocation) ?? '';
-    answers.set(call.invocation, `${earlier}${siteOf(call)} ${JSON.stringify(call.step.result)}\n`);
-  }
-  const firstWith = new Map<string, Invocation>();
-  for (const [job, text] of answers) if (!firstWith.has(text)) firstWith.set(text, job);
-  const kept = new Set(firstWith.values());
+  const ofJobs = calls.filter(({ caller }) => caller === 'job');
+  const jobs = [...groupBy(ofJobs, ({ invocation }) => invocation).values()];
+  const answerOf = (call: SentCall): string => `${siteOf(call)} ${JSON.stringify(call.step.result)}`;
+  const alike = groupBy(jobs, (job) => job.map(answerOf).join('\n'));
+  const kept = new Set([...alike.values()].map(([firstJob]) => firstJob[0].invocation));
   return calls.filter(({ caller, invocation }) => caller !== 'job' || kept.has(invocation));
 }

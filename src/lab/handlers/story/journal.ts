@@ -1,4 +1,5 @@
 /** What has happened to the stores and the machines of a run. A story finds in it who else had a part in a failure. */
+import { groupBy } from '../../../shared/domain/group-by.ts';
 import type { ItemLog } from '../items/item-log.ts';
 import { createStep, moveStep, type Access, type TrailStep, type StepDetails, type Trail } from '../trail.ts';
 import { areEqual } from '../values.ts';
@@ -109,16 +110,13 @@ export function findSharedRows(
   steps: Iterable<TrailStep>,
   userOf: (step: TrailStep) => unknown,
 ): Set<string> {
-  const users = new Map<string, Set<unknown>>();
-  const written = new Set<string>();
-  for (const step of steps) {
-    for (const row of itemsOf(step)) {
-      const known = users.get(row) ?? new Set();
-      users.set(row, known.add(userOf(step)));
-      if (step.writes) written.add(row);
-    }
+  const uses = [...steps].flatMap((step) => itemsOf(step).map((row) => ({ row, step })));
+  const shared = new Set<string>();
+  for (const [row, ofRow] of groupBy(uses, (use) => use.row)) {
+    const users = new Set(ofRow.map(({ step }) => userOf(step)));
+    if (users.size > 1 && ofRow.some(({ step }) => step.writes)) shared.add(row);
   }
-  return new Set([...written].filter((row) => (users.get(row)?.size ?? 0) > 1));
+  return shared;
 }
 
 /** Whether a step has only written what was there already. */

@@ -1,3 +1,4 @@
+import { reachable } from '../../../../shared/domain/reachable.ts';
 import type { Entry } from '../../../../shared/domain/steps/recording.ts';
 import { truncate } from '../../../../shared/domain/text.ts';
 import { layOutGraph, type LayoutPoint, type Size } from '../../../../shared/ui/graph-layout.ts';
@@ -173,9 +174,6 @@ export function placeBoxes({ run }: ProgramMoment, scene: readonly number[]): Ma
 }
 
 function connectedTo(start: number, links: readonly Link[]): number[] {
-  const group = new Set([start]);
-  for (const ref of group) {
-    for (const { from, to } of links) if (from === ref || to === ref) group.add(from).add(to);
-  }
-  return [...group];
+  const linksOf = (ref: number): Link[] => links.filter(({ from, to }) => from === ref || to === ref);
+  return reachable([start], (ref) => linksOf(ref).flatMap(({ from, to }) => [from, to]));
 }

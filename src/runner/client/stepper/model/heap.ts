@@ -1,3 +1,4 @@
+import { groupBy } from '../../../../shared/domain/group-by.ts';
 import { partitionPoint } from '../../../../shared/domain/partition-point.ts';
 import {
   isItem,
@@ -14,15 +15,10 @@ export type Heap = (ref: number) => ObjectState | undefined;
 export type Versions = ReadonlyMap<number, readonly { step: number; state: ObjectState }[]>;
 
 export function versionsOf(steps: readonly RecordedStep[]): Versions {
-  const versions = new Map<number, { step: number; state: ObjectState }[]>();
-  steps.forEach(({ objects }, step) => {
-    for (const [ref, state] of Object.entries(objects)) {
-      const states = versions.get(Number(ref)) ?? [];
-      states.push({ step, state });
-      versions.set(Number(ref), states);
-    }
-  });
-  return versions;
+  const versions = steps.flatMap(({ objects }, step) =>
+    Object.entries(objects).map(([ref, state]) => ({ ref: Number(ref), step, state })),
+  );
+  return groupBy(versions, ({ ref }) => ref);
 }
 
 export function heapAt(versions: Versions, position: number): Heap {
