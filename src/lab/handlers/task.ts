@@ -32,7 +32,8 @@ interface Addressed {
 /** A call to a store or a third party. Each attempt that reaches it runs again. */
 export interface StoreTask extends Addressed {
   kind: 'store';
-  shard: number;
+  /** Absent if the callee has no shards. */
+  shard?: number;
   /** The factor on the service time. Without one, the task runs when it arrives, and its reply has the size. */
   size: number | undefined;
   isStrong?: boolean;

@@ -128,7 +128,7 @@ export class Objects {
   }
 
   #task(isWrite: boolean, run: StoreTask['run']): StoreTask {
-    return { kind: 'store', to: this.component, shard: -1, kb: 0, isWrite, size: 1, run };
+    return { kind: 'store', to: this.component, kb: 0, isWrite, size: 1, run };
   }
 }
 

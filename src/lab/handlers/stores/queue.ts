@@ -78,6 +78,6 @@ export class QueueClient implements Queue {
       this.#delayed.add(task, delayMs);
       return {};
     };
-    return { kind: 'store', to: task.to, shard: -1, kb: task.kb, isWrite: true, size: 1, run };
+    return { kind: 'store', to: task.to, kb: task.kb, isWrite: true, size: 1, run };
   }
 }

@@ -32,15 +32,7 @@ export function thirdPartyClient(
           : reply;
       };
       return invocation.call(to, `${codeName(to.id)}.${name}`, [input], async ({ send, step }) => {
-        const reply = await send({
-          kind: 'store',
-          to,
-          shard: -1,
-          kb,
-          isWrite: true,
-          size,
-          run: () => serve(step),
-        });
+        const reply = await send({ kind: 'store', to, kb, isWrite: true, size, run: () => serve(step) });
         return reply.value;
       });
     };

@@ -168,7 +168,7 @@ export class HandlerDispatcher extends Dispatcher implements Network {
 
   override arrive(request: Request, call: CallState): void {
     const task = request.body as Task;
-    if (call.to === task.to && task.kind === 'store') request.shard = task.shard;
+    if (call.to === task.to && task.kind === 'store') request.shard = task.shard ?? -1;
     // An earlier attempt may have become a read.
     request.op = task.isWrite ? write : read;
     super.arrive(request, call);
