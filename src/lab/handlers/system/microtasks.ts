@@ -1,4 +1,5 @@
 /** Lets the code that an event has woken run until it waits again. */
+import { createTaskWaiter } from '../../../kit/next-task.ts';
 import type { RunState } from '../invocation.ts';
 
 /** The microtasks without a call or a response after which handlers are usually waiting. */
@@ -24,15 +25,11 @@ export function requestAllMicrotasks(state: RunState): void {
   state.woken.push({ mayBeRunning: () => true });
 }
 
-let channel: MessageChannel | undefined;
+let waitForMessage: (() => Promise<void>) | undefined;
 
 /** Browsers delay `setTimeout` by several milliseconds, and have no `setImmediate`. */
 function nextTask(): Promise<unknown> {
   if (typeof setImmediate === 'function') return new Promise((resolve) => setImmediate(resolve));
-  const { port1, port2 } = (channel ??= new MessageChannel());
-  return new Promise((resolve) => {
-    port1.addEventListener('message', resolve, { once: true });
-    port1.start();
-    port2.postMessage(undefined);
-  });
+  waitForMessage ??= createTaskWaiter();
+  return waitForMessage();
 }
