@@ -116,6 +116,7 @@ export class Invocation {
   readonly task: HandlerTask;
   readonly handler: string;
   readonly origin: Origin;
+  readonly attempt: HandlerAttempt;
   readonly causes: readonly Trail[];
   /** What it has read from each row or cache entry, to notice when it overwrites what it has not seen. */
   readonly seen = new Map<string, unknown>();
@@ -126,7 +127,6 @@ export class Invocation {
   calls = 0;
   lastLine: number | undefined;
   readonly #process: Process;
-  readonly #attempt: HandlerAttempt;
   readonly #done: Done;
   #onEnd: (() => void) | undefined;
   #openCalls = 0;
@@ -149,7 +149,7 @@ export class Invocation {
     this.#process = process;
     this.#done = done;
     run.attemptCount += 1;
-    this.#attempt = {
+    this.attempt = {
       number: run.attemptCount,
       handler: task.handler,
       input: task.input,
@@ -161,13 +161,9 @@ export class Invocation {
       calls: [],
       hasSucceeded: false,
     };
-    for (const trail of causes) trail.attempts.push(this.#attempt);
+    for (const trail of causes) trail.attempts.push(this.attempt);
     process.running.add(this);
     process.active = this;
-  }
-
-  get attempt(): HandlerAttempt {
-    return this.#attempt;
   }
 
   get isDead(): boolean {
@@ -189,8 +185,8 @@ export class Invocation {
     if (this.hasEnded) return;
     this.hasEnded = true;
     const output = typeof outcome === 'number' ? undefined : outcome.value;
-    this.#attempt.ending = { at: this.run.now(), output };
-    this.#attempt.hasSucceeded = typeof outcome !== 'number';
+    this.attempt.ending = { at: this.run.now(), output };
+    this.attempt.hasSucceeded = typeof outcome !== 'number';
     this.onReturn = undefined;
     this.run.needsMicrotasks = true;
     this.#process.running.delete(this);
@@ -204,7 +200,7 @@ export class Invocation {
   }
 
   note(note: string, level: number = relevance.none): TrailStep {
-    const details = { handler: this.handler, attempt: this.#attempt, note, relevance: level };
+    const details = { handler: this.handler, attempt: this.attempt, note, relevance: level };
     return addStep(this.run.now(), this.causes, details);
   }
 
@@ -274,7 +270,7 @@ export class Invocation {
     const details = {
       handler,
       line,
-      attempt: this.#attempt,
+      attempt: this.attempt,
       component: to.id,
       callee: to.config.kind,
       call: name,
@@ -282,7 +278,7 @@ export class Invocation {
       note: unanswered,
     };
     const step = addStep(startedAt, this.causes, details);
-    this.#attempt.calls.push(step);
+    this.attempt.calls.push(step);
     this.#process.lastCalls.set(handler, step);
     const site = run.isLive ? this.#siteOf(to, name, line) : undefined;
     const end = (): boolean => {

@@ -79,7 +79,7 @@ class TracedFrame {
   readonly needsText: boolean;
   readonly id = ++frameCount;
   /** Whether its current line has a snapshot. */
-  #isLineRecorded = false;
+  isLineRecorded = false;
   readonly #name: string;
   readonly #file: string;
   readonly #kind: FrameKind;
@@ -142,12 +142,8 @@ class TracedFrame {
 
   /** Records its current line after all, if that was left out. */
   recordLine(): void {
-    if (!this.#isLineRecorded) this.#call?.record(this.#snapshot('line', this.#call));
-    this.#isLineRecorded = true;
-  }
-
-  get isLineRecorded(): boolean {
-    return this.#isLineRecorded;
+    if (!this.isLineRecorded) this.#call?.record(this.#snapshot('line', this.#call));
+    this.isLineRecorded = true;
   }
 
   /** The function has reached its closing brace. */
@@ -328,8 +324,8 @@ class TracedFrame {
   #report(kind: RecordedStep['kind'], isLast: boolean): void {
     const call = this.#call;
     if (!call?.needsSteps || this.#depth > maxDepth) return;
-    this.#isLineRecorded = call.step(kind, this.#file, this.#line, isLast);
-    if (this.#isLineRecorded) call.record(this.#snapshot(kind, call));
+    this.isLineRecorded = call.step(kind, this.#file, this.#line, isLast);
+    if (this.isLineRecorded) call.record(this.#snapshot(kind, call));
   }
 
   #snapshot(kind: RecordedStep['kind'], call: TracedCall): Snapshot {

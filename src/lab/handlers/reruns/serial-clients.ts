@@ -13,16 +13,12 @@ const maxUnanswered = 8;
 const harmlessWaitMs = 250;
 
 export class SerialClients {
-  #hasDroppedArrivals = false;
+  /** Whether every request of the workload was sent. Otherwise, passing shows nothing. */
+  hasSentAll = true;
   #hasForcedCollision = false;
   #firstLongWaitAt = Infinity;
   #unanswered = 0;
   #latest: Promise<unknown> = Promise.resolve();
-
-  /** Whether every request of the workload was sent. Otherwise, passing shows nothing. */
-  get hasSentAll(): boolean {
-    return !this.#hasDroppedArrivals;
-  }
 
   /** Whether nothing overlapped, waited long or went wrong until then. Otherwise, failing shows nothing. */
   wasCalmUntil(time: number, { events, trails }: Journal): boolean {
@@ -40,7 +36,7 @@ export class SerialClients {
       for (const [name, arrive] of Object.entries(arrivals)) {
         arrivals[name] = async (key) => {
           if (this.#unanswered < maxUnanswered) await arrive(key);
-          else this.#hasDroppedArrivals = true;
+          else this.hasSentAll = false;
         };
       }
       return { ...script, arrivals };

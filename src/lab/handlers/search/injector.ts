@@ -51,9 +51,7 @@ export class Injector implements FaultInjector {
   /** The orders in which the races so far could differ from the written one. */
   readonly otherOrders = new Set<RaceOrder>();
   readonly pauseMs: number;
-  readonly #order: RaceOrder;
-  readonly #shortPauseMs: number | undefined;
-  readonly #holdsResponse: boolean;
+  readonly #timing: HistoryTiming;
   readonly #plan: Pick<InjectionPlan, 'get'>;
   readonly #pause: string;
   #isArmed = false;
@@ -66,9 +64,7 @@ export class Injector implements FaultInjector {
     pauseMs: number,
     timing: HistoryTiming = { order: 'written' },
   ) {
-    this.#order = timing.order;
-    this.#shortPauseMs = timing.shortPauseMs;
-    this.#holdsResponse = timing.holdsResponse ?? false;
+    this.#timing = timing;
     this.#plan = plan;
     this.pauseMs = pauseMs;
     this.#pause = formatDuration(pauseMs);
@@ -97,7 +93,7 @@ export class Injector implements FaultInjector {
     }
     if (second !== first) this.otherOrders.add('reversed');
     this.otherOrders.add('simultaneous');
-    if (this.#order === 'reversed') await this.#race(second, first);
+    if (this.#timing.order === 'reversed') await this.#race(second, first);
     else await this.#race(first, second);
   }
 
@@ -111,7 +107,7 @@ export class Injector implements FaultInjector {
     };
     this.#startRival = startRival;
     const leader = first();
-    if (this.#order === 'simultaneous') startRival();
+    if (this.#timing.order === 'simultaneous') startRival();
     await leader;
     startRival();
     await rival;
@@ -146,7 +142,7 @@ export class Injector implements FaultInjector {
     const fault = this.#plan.get(sent.index);
     if (!fault) return send(answer);
     this.injected.push(fault);
-    const holdsResponse = this.#holdsResponse && pausingFaults.includes(fault);
+    const holdsResponse = this.#timing.holdsResponse === true && pausingFaults.includes(fault);
     this.hits.push({ kind: fault, step, at: run.now(), holdsResponse });
     this.#effects[fault](call);
   }
@@ -179,8 +175,8 @@ export class Injector implements FaultInjector {
       });
     },
     pause: (call) => {
-      const ms = this.#shortPauseMs ?? this.pauseMs;
-      const place = `${this.#holdsResponse ? 'after' : 'before'} \`${call.step.call}\``;
+      const ms = this.#timing.shortPauseMs ?? this.pauseMs;
+      const place = `${this.#timing.holdsResponse ? 'after' : 'before'} \`${call.step.call}\``;
       this.#pauseHandler(call, ms, () => this.#tell(call, `is held up for ${formatDuration(ms)} ${place}`));
     },
     'late-write': (call) => {
@@ -256,7 +252,7 @@ export class Injector implements FaultInjector {
       onPause();
       this.#holdUp(call, resume, ms);
     };
-    if (this.#holdsResponse) call.send((outcome) => pauseBefore(() => call.answer(outcome)));
+    if (this.#timing.holdsResponse) call.send((outcome) => pauseBefore(() => call.answer(outcome)));
     else pauseBefore(() => call.send(call.answer));
   }
 
