@@ -35,6 +35,10 @@ export function WidgetFrame({ of: { id, link, isSimple, reset, undo }, children 
       setStatus(isCopied ? 'Link copied.' : 'This page’s URL now links to this state.'),
     );
   };
+  const withoutStatus = (change: () => void) => () => {
+    change();
+    setStatus('');
+  };
   return (
     <div class="figure-body widget" id={widgetElementId(id)}>
       {children}
@@ -45,24 +49,11 @@ export function WidgetFrame({ of: { id, link, isSimple, reset, undo }, children 
           </a>
         )}
         {undo && (
-          <button
-            type="button"
-            onClick={() => {
-              undo();
-              setStatus('');
-            }}
-          >
+          <button type="button" onClick={withoutStatus(undo)}>
             Undo
           </button>
         )}
-        <button
-          type="button"
-          class="start-over"
-          onClick={() => {
-            reset();
-            setStatus('');
-          }}
-        >
+        <button type="button" class="start-over" onClick={withoutStatus(reset)}>
           Start over
         </button>
         <span role="status">{status}</span>
