@@ -1,19 +1,11 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { strokesOf } from './arrows.ts';
-import { shaded, SIZE, type Geometry, type PlacedBand } from './geometry.ts';
+import { shaded, SIZE, type Drawing, type Geometry, type PlacedBand } from './geometry.ts';
 import { markPaths } from './marks.ts';
-import type { TraceModel } from './model.ts';
 import { ticks, type Scale } from './scale.ts';
 import { barsOf, type Bar } from './spans.ts';
 import { leadsTo } from './causes.ts';
-
-/** What each layer of a timeline draws from. */
-export interface Drawing {
-  model: TraceModel;
-  geometry: Geometry;
-  scale: Scale;
-}
 
 /** One row per node, with its states and events. `hatch` is the pattern for paused nodes. Memoised per scale. */
 export function Rows({ model, geometry, scale, hatch }: Drawing & { hatch: string }) {

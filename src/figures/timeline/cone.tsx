@@ -1,7 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { causalFrontier } from './causes.ts';
-import { SIZE } from './geometry.ts';
-import type { Drawing } from './base.tsx';
+import { SIZE, type Drawing } from './geometry.ts';
 
 /**
  * Dims the part of each row that is outside the causal past (Lamport's happens-before) of the event at index

@@ -1,7 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
-import { SIZE } from './geometry.ts';
+import { SIZE, type Drawing } from './geometry.ts';
 import { useFollowing } from './use-following.ts';
-import type { Drawing } from './base.tsx';
 
 interface CursorProps extends Drawing {
   time: ReadonlySignal<number>;

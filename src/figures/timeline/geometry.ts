@@ -1,6 +1,7 @@
 import { nodesOf, type Fault } from '../../kit/sim/fault.ts';
 import type { Band } from '../../kit/sim/timeline.ts';
 import type { TraceModel } from './model.ts';
+import type { Scale } from './scale.ts';
 
 /** Dimensions of the timeline, in px. */
 export const SIZE = { row: 64, lane: 18, axis: 22, pad: 14, bar: 5 };
@@ -22,6 +23,13 @@ export interface Geometry {
   readonly top: number;
   readonly bottom: number;
   readonly height: number;
+}
+
+/** What each layer of a timeline draws from. */
+export interface Drawing {
+  model: TraceModel;
+  geometry: Geometry;
+  scale: Scale;
 }
 
 /**

@@ -1,21 +1,10 @@
 import { print } from '../../kit/stories/print.ts';
 import { hueOf, roleOf, termOf } from './ballot.ts';
-import { SIZE } from './geometry.ts';
-import type { TraceModel } from './model.ts';
+import type { Drawing } from './geometry.ts';
 import { snapshot } from './snapshot.ts';
 
 /** The row labels: each node's ID and its state after the event at index `place`. */
-export function Names({
-  model,
-  place,
-  top,
-  row = SIZE.row,
-}: {
-  model: TraceModel;
-  place: number;
-  top: number;
-  row?: number;
-}) {
+export function Names({ model, geometry: { top, row }, place }: Drawing & { place: number }) {
   return (
     <ol class="tl-names" aria-hidden="true" style={{ paddingTop: `${top}px` }}>
       {snapshot(model.trace, place).map(({ id, is, state }) => {

@@ -73,11 +73,10 @@ it('distinguishes the causal past of an event from events that are merely earlie
 });
 
 it('selects the event that is clicked', () => {
-  const geometry = geometryOf(model);
-  const scale = 3;
+  const drawing = { model, geometry: geometryOf(model), scale: 3 };
   for (const [step, index] of model.told.entries()) {
-    const { x, y } = pointOf(model, geometry, scale, index);
-    const found = pointOf(model, geometry, scale, model.told[nearestStep(model, geometry, scale, x, y)] ?? 0);
+    const { x, y } = pointOf(drawing, index);
+    const found = pointOf(drawing, model.told[nearestStep(drawing, x, y)] ?? 0);
     expect([step, found]).toEqual([step, { x, y }]);
   }
 });

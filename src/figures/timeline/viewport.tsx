@@ -71,14 +71,14 @@ export function TimelineView(props: TimelineViewProps) {
     const box = event.currentTarget.getBoundingClientRect();
     const x = event.clientX - box.left - SIZE.pad;
     const y = event.clientY - box.top;
-    onPick(nearestStep(model, geometry, scale, x, y));
+    onPick(nearestStep(drawing, x, y));
   };
   const place = told[step] ?? 0;
-  const point = pointOf(model, geometry, scale, place);
+  const point = pointOf(drawing, place);
   return (
     <div class={withPast ? 'tl with-past' : 'tl'}>
       <div class="tl-frame">
-        <Names model={model} place={lastEventIndexOf(model, step)} top={geometry.top} row={geometry.row} />
+        <Names {...drawing} place={lastEventIndexOf(model, step)} />
         <div
           class="tl-scroll"
           ref={viewport}
