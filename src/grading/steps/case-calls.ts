@@ -1,6 +1,6 @@
 import type { NodeTask } from '../../kit/sim/engine/node-process.ts';
 import type { ClusterSimulation } from '../../kit/sim/engine/simulation.ts';
-import type { Handler } from './job.ts';
+import type { HandlerRun } from '../../kit/sim/trace.ts';
 
 /** A case with more calls forgets the older half, except for the first ones. */
 const limits = { calls: 100_000, first: 1_000 };
@@ -11,7 +11,7 @@ export class CaseCalls<Note> {
   count = 0;
   #task: NodeTask | undefined;
   /** The handlers that have run in the current millisecond. */
-  #handlers: Handler[] = [];
+  #handlers: HandlerRun[] = [];
 
   add(note: Note): void {
     this.count += 1;
@@ -19,7 +19,7 @@ export class CaseCalls<Note> {
   }
 
   /** The handler that is running. It is the same object for all calls that the handler makes. */
-  handlerIn({ handling, clock }: ClusterSimulation): Handler | undefined {
+  handlerIn({ handling, clock }: ClusterSimulation): HandlerRun | undefined {
     if (!handling) return undefined;
     if (handling === this.#task) return this.#handlers.at(-1);
     this.#task = handling;

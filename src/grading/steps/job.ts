@@ -10,8 +10,6 @@ export const tracerName = '__tracer';
 export const withoutInstrumentation = (message: string): string =>
   message.replaceAll(/__frame\.\w+\(\.\.\.\)/g, '(intermediate value)');
 
-export type Handler = HandlerRun;
-
 export interface PlannedCall {
   id: number;
   /** The number of steps after which its repeated lines are left out. */
@@ -38,7 +36,7 @@ export interface StepsJob {
   isOverflow?: boolean;
   /** The number of the call to open at. */
   call?: number | undefined;
-  handler?: Handler | undefined;
+  handler?: HandlerRun | undefined;
 }
 
 export const refusals = {

@@ -8,8 +8,7 @@ import type {
   RawRecording,
 } from '../../shared/domain/steps/recording.ts';
 import { z } from '../../shared/domain/zod.ts';
-import { handlerRunOf } from '../../kit/sim/trace.ts';
-import type { Handler } from './job.ts';
+import { handlerRunOf, type HandlerRun } from '../../kit/sim/trace.ts';
 
 const handlerSchema = z.object({ node: z.string(), kind: z.string(), at: z.number(), nth: z.number() });
 const traceSchema = z.object({
@@ -25,7 +24,7 @@ function readTrace(text = ''): z.infer<typeof traceSchema> {
 const faultKinds = new Set(['crash', 'pause', 'resume']);
 
 /** The handler that an event of the failure's trace belongs to. By default, the event is the culprit. */
-export function handlerOf({ trace }: Failure, index?: number): Handler | undefined {
+export function handlerOf({ trace }: Failure, index?: number): HandlerRun | undefined {
   const { events, excerpt, culprit = events.length - 1 } = readTrace(trace);
   if (index !== undefined && faultKinds.has(events[index]?.kind ?? '')) return undefined;
   const chosen = index ?? events.slice(0, culprit + 1).findLastIndex(({ node }) => node);

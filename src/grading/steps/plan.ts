@@ -1,4 +1,5 @@
-import type { Handler, Plan, PlannedCall, StepsJob } from './job.ts';
+import type { HandlerRun } from '../../kit/sim/trace.ts';
+import type { Plan, PlannedCall, StepsJob } from './job.ts';
 
 /** What the first run knows about a call. */
 export interface CallNote {
@@ -6,7 +7,7 @@ export interface CallNote {
   /** Its position in its case. */
   readonly number: number;
   readonly name: string;
-  readonly handler: Handler | undefined;
+  readonly handler: HandlerRun | undefined;
   /** Zero if its lines were not traced. */
   readonly stepCount: number;
 }

@@ -1,4 +1,5 @@
 /** The part of the recorder that runs in the sandbox, for every language. `README.md` explains its two runs. */
+import type { HandlerRun } from '../../kit/sim/trace.ts';
 import type { RecordedStep } from '../../shared/domain/steps/recording.ts';
 import type { StepListener } from '../../kit/stories/step-hooks.ts';
 import { testCase } from '../../kit/stories/test-case.ts';
@@ -8,7 +9,6 @@ import { Environment } from './environment/environment.ts';
 import { goalCallText } from './environment/goal-doubles.ts';
 import {
   refusals,
-  type Handler,
   type Plan,
   type PlannedCall,
   type StepsEvent,
@@ -167,7 +167,7 @@ class RunningCall implements TracedCall, CallNote {
   readonly id: number;
   readonly number: number;
   readonly name: string;
-  readonly handler: Handler | undefined;
+  readonly handler: HandlerRun | undefined;
   isRecorded = false;
   needsSteps: boolean;
   hasEnded = false;
