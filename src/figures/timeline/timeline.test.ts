@@ -11,7 +11,7 @@ import { geometryOf } from './geometry.ts';
 import { modelOf, lastEventIndexOf, stepAt } from './model.ts';
 import { nearestStep, pointOf } from './points.ts';
 import { firstScale, grownEnd, grownScale, ticks, zoom } from './scale.ts';
-import { legendEntriesOf } from './signs.ts';
+import { legendEntriesOf } from './key.tsx';
 import { snapshot } from './snapshot.ts';
 import { barsOf } from './spans.ts';
 
