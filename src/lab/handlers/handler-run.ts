@@ -180,12 +180,9 @@ export class HandlerRun {
     return this.#isAudited && !this.hasFailed && !this.#state.meter.isExhausted;
   }
 
-  breachOf(invariant: string): Breach | undefined {
-    return this.#users.breaches.get(invariant);
-  }
-
-  get brokenInvariants(): string[] {
-    return [...this.#users.breaches.keys()];
+  /** By invariant, in the order in which they were broken. */
+  get breaches(): ReadonlyMap<string, Breach> {
+    return this.#users.breaches;
   }
 
   /** Yields the share of the run that is done. */

@@ -17,10 +17,9 @@ export const maxSlices = Math.max(maxScenarioSlices * maxDemandRuns, maxSearchSl
 /** Yields the share of the run that is done. */
 export async function* runHandlers(config: RunConfig, code: Code): AsyncGenerator<number, Measurement> {
   const { explore, surveyed, skipsFaults } = config.program ?? {};
-  if (explore && surveyed !== undefined)
-    return yield* survey(withOneKey(config), code, explore.pauseMs, surveyed);
-  if (explore && skipsFaults) return yield* playWithoutFaults(withOneKey(config), code, explore.pauseMs);
-  if (explore) return yield* search(withOneKey(config), code, explore.pauseMs);
+  if (explore && surveyed !== undefined) return yield* survey(withOneKey(config), code, surveyed);
+  if (explore && skipsFaults) return yield* playWithoutFaults(withOneKey(config), code);
+  if (explore) return yield* search(withOneKey(config), code);
   const { run } = prepareRun(config, code);
   yield* run.play();
   return run.result();

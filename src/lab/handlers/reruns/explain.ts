@@ -105,7 +105,7 @@ async function* sendInTurn(trials: Trials, recipe: RunRecipe): Running<Rerun[]> 
   const clients = new SerialClients();
   const { outcome, run } = yield* trials.play(recipe, { workload: clients.wrap(trials.code.workload) });
   if (!outcome) return [];
-  const breach = run.breachOf(trials.invariant);
+  const breach = run.breaches.get(trials.invariant);
   if (!breach && !clients.hasSentAll) return yield* sendFewerInTurn(trials, recipe);
   const isShown = breach ? clients.wasCalmUntil(breach.at, run.journal) : yield* trials.failsReliably(recipe);
   return isShown ? [{ change: 'one-at-a-time', outcome }] : [];

@@ -33,7 +33,7 @@ export class Trials {
   async *play(recipe: RunRecipe, { chooseFault, ...changes }: Variant = {}): Running<Trial> {
     const prepared = prepareRun(recipe, { ...this.code, ...changes }, chooseFault);
     const { run } = prepared;
-    const isBroken = (): boolean => run.brokenInvariants.includes(this.invariant);
+    const isBroken = (): boolean => run.breaches.has(this.invariant);
     for await (const _ of run.play()) {
       if (isBroken() || this.#slices >= maxSlices) break;
       this.#slices += 1;

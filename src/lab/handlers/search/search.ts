@@ -31,16 +31,22 @@ const lastStartSlice = maxSearchSlices - 50;
 /** Building a deployment takes about as long as this many events. */
 export const workPerHistory = 100;
 
-/** Yields the share of the search that is done. */
-export async function* search(
+/** The run of one history, in a scenario with `explore`. All histories of a search share `meter`. */
+export function prepareHistory(
   config: RunConfig,
   code: Code,
-  pauseMs: number,
-): AsyncGenerator<number, Measurement> {
+  meter: WorkMeter,
+  candidate: Candidate,
+): { run: HandlerRun; injector: Injector } {
+  const injector = new Injector(candidate.plan, config.program?.explore?.pauseMs ?? 0, candidate);
+  const run = new HandlerRun(config, code, meter, { story: candidate.story, injector });
+  return { run, injector };
+}
+
+/** Yields the share of the search that is done. */
+export async function* search(config: RunConfig, code: Code): AsyncGenerator<number, Measurement> {
   const meter = new WorkMeter(maxSearchSlices);
-  const prepare = (story: string, injector: Injector): HandlerRun =>
-    new HandlerRun(config, code, meter, { story, injector });
-  let shown = prepare('', new Injector(new Map(), pauseMs));
+  let shown = prepareHistory(config, code, meter, withoutFaults('')).run;
   const { stories } = shown;
   const titles = Object.keys(stories);
   if (titles.length === 0) throw new Error('A scenario with `explore` needs `stories` in `workload.ts`.');
@@ -65,8 +71,7 @@ export async function* search(
       overBudget += 1;
       continue;
     }
-    const injector = new Injector(plan, pauseMs, candidate);
-    const run = prepare(story, injector);
+    const { run, injector } = prepareHistory(config, code, meter, candidate);
     const firstSlice = meter.slices;
     meter.work += workPerHistory;
     const done = plan.size > 0 ? histories / (histories + pending.length + 1) : 0;
@@ -84,7 +89,7 @@ export async function* search(
       if (config.exact?.stopOnMiss) break;
       pending = pending.filter((other) => isShorter(other, current));
     } else {
-      pending.unshift(...withShorterPause(candidate, injector.calls, pauseMs));
+      pending.unshift(...withShorterPause(candidate, injector.calls, injector.pauseMs));
     }
     if (failed || plan.size > 1 || order === 'simultaneous' || holdsResponse) continue;
     if (plan.size === 0 && order === 'written' && run.allowsAnyOrder)

@@ -100,7 +100,7 @@ describe('a pause that makes its request time out', () => {
     const recipe = { ...configOf(setup), history: findings.search?.history };
     const { run: repeated } = prepareRun(recipe, setup as Code);
     await resultOf(repeated.play());
-    expect(repeated.brokenInvariants).toEqual(['one-owner']);
+    expect([...repeated.breaches.keys()]).toEqual(['one-owner']);
   });
 });
 

@@ -1,28 +1,21 @@
 /** Plays one story without faults, and then with each single fault, and keeps what happened each time. */
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
 import type { FaultMove } from '../../model/handler-findings.ts';
-import { HandlerRun, type Code } from '../handler-run.ts';
+import type { Code } from '../handler-run.ts';
 import { WorkMeter } from '../work-meter.ts';
 import type { FaultKind } from '../workload.ts';
 import { historyOf, withFirstFault, withoutFaults, withoutIdleJobs } from './candidates.ts';
 import { faultKinds } from './faults.ts';
-import { Injector, type InjectionPlan } from './injector.ts';
-import { maxSearchSlices } from './search.ts';
+import { maxSearchSlices, prepareHistory } from './search.ts';
 
 /** Yields the share of the survey that is done. The result is that of the history without faults. */
 export async function* survey(
   config: RunConfig,
   code: Code,
-  pauseMs: number,
   story: string,
 ): AsyncGenerator<number, Measurement> {
   const meter = new WorkMeter(maxSearchSlices);
-  const prepare = (plan: InjectionPlan): { run: HandlerRun; injector: Injector } => {
-    const injector = new Injector(plan, pauseMs);
-    return { run: new HandlerRun(config, code, meter, { story, injector }), injector };
-  };
-
-  const calm = prepare(new Map());
+  const calm = prepareHistory(config, code, meter, withoutFaults(story));
   const written = calm.run.stories[story];
   if (!written) throw new Error(`\`workload.ts\` has no story “${story}”.`);
   for await (const _ of calm.run.play()) yield 0;
@@ -32,15 +25,15 @@ export async function* survey(
   const { faults = faultKinds } = written;
   const candidates = withFirstFault(withoutFaults(story), calls);
   const moves: FaultMove[] = [];
-  for (const { plan } of candidates) {
-    const [[call, fault]] = [...plan] as [[number, FaultKind]];
+  for (const candidate of candidates) {
+    const [[call, fault]] = [...candidate.plan] as [[number, FaultKind]];
     // A step that goes to several shards is offered once.
     const isOffered = told.steps.some((step) => step.call === call);
     if (!isOffered || !faults.includes(fault)) continue;
-    const { run, injector } = prepare(plan);
+    const { run, injector } = prepareHistory(config, code, meter, candidate);
     for await (const _ of run.play()) yield moves.length / candidates.length;
     const outcome = run.tellHistory(story, withoutIdleJobs(injector.calls));
-    moves.push({ call, fault, broken: run.brokenInvariants, story: outcome });
+    moves.push({ call, fault, broken: [...run.breaches.keys()], story: outcome });
   }
 
   const summary = { stories: 1, histories: moves.length + 1, skipped: 0 };

@@ -1,10 +1,9 @@
 /** Plays each story of a workload without faults, and keeps the smallest failure of each invariant. */
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
-import { HandlerRun, type Code } from '../handler-run.ts';
+import type { Code, HandlerRun } from '../handler-run.ts';
 import { WorkMeter } from '../work-meter.ts';
 import { historyOf, withoutFaults, type Candidate } from './candidates.ts';
-import { Injector } from './injector.ts';
-import { maxSearchSlices, workPerHistory } from './search.ts';
+import { maxSearchSlices, prepareHistory, workPerHistory } from './search.ts';
 
 interface Failure {
   candidate: Candidate;
@@ -14,16 +13,9 @@ interface Failure {
 }
 
 /** Yields the share of the stories that is done. The findings are in the result's `storyFailures`. */
-export async function* playWithoutFaults(
-  config: RunConfig,
-  code: Code,
-  pauseMs: number,
-): AsyncGenerator<number, Measurement> {
+export async function* playWithoutFaults(config: RunConfig, code: Code): AsyncGenerator<number, Measurement> {
   const meter = new WorkMeter(maxSearchSlices);
-  const unplayed = new HandlerRun(config, code, meter, {
-    story: '',
-    injector: new Injector(new Map(), pauseMs),
-  });
+  const unplayed = prepareHistory(config, code, meter, withoutFaults('')).run;
   const titles = Object.keys(unplayed.stories);
   const candidates = titles.map((story) => withoutFaults(story));
   const smallest = new Map<string, Failure>();
@@ -31,9 +23,8 @@ export async function* playWithoutFaults(
 
   // The loop also visits the other orders of races, which it adds.
   for (const [index, candidate] of candidates.entries()) {
-    const { story, order, plan } = candidate;
-    const injector = new Injector(plan, pauseMs, candidate);
-    const run = new HandlerRun(config, code, meter, { story, injector });
+    const { story, order } = candidate;
+    const { run, injector } = prepareHistory(config, code, meter, candidate);
     meter.work += workPerHistory;
     for await (const _ of run.play()) yield Math.min(1, index / titles.length);
     if (meter.isExhausted) break;
@@ -41,7 +32,7 @@ export async function* playWithoutFaults(
       storyStages.push({ story, stage: unplayed.stories[story]?.stage, neededStages: run.neededStages });
     if (order === 'written' && run.allowsAnyOrder && !run.hasFailed)
       candidates.push(...[...injector.otherOrders].map((other) => withoutFaults(story, other)));
-    const [invariant] = run.brokenInvariants;
+    const [invariant] = run.breaches.keys();
     if (invariant === undefined || run.hasScriptedFault) continue;
     const size = run.journal.trails.filter(({ isJob }) => !isJob).length;
     // A small failure that counts only in a later stage must not hide a larger one that counts now.
