@@ -210,12 +210,12 @@ function httpContents(object: object): ObjectContents | undefined {
   return { kind: 'object', name, ...message, size: message.members.length };
 }
 
-/** The properties that sum up an instance of a built-in class. */
+/** The property that sums up an instance of a built-in class. */
 const summaries = new Map([
-  ['ArrayBuffer', ['byteLength']],
-  ['DataView', ['byteLength']],
-  ['RegExp', ['source']],
-  ['URL', ['href']],
+  ['ArrayBuffer', 'byteLength'],
+  ['DataView', 'byteLength'],
+  ['RegExp', 'source'],
+  ['URL', 'href'],
 ]);
 
 /** The text for an instance of a class that the learner did not write. */
@@ -224,10 +224,9 @@ function opaqueText(object: object, name: string): string {
     const copy = new Date(Date.prototype.getTime.call(object));
     return Number.isNaN(copy.getTime()) ? 'Invalid Date' : `Date ${copy.toISOString()}`;
   }
-  const keys = summaries.get(name);
-  if (!keys) return `${name} {…}`;
+  const key = summaries.get(name);
+  if (!key) return `${name} {…}`;
   const prototype = getPrototypeOf(object) as object;
-  const parts = keys.map((key) => String(get(prototype, key, object)));
-  const text = parts.join(' ');
+  const text = String(get(prototype, key, object));
   return `${name}(${truncate(text, snapshotLimits.text)})`;
 }
