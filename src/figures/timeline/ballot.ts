@@ -1,9 +1,8 @@
+import { isRecord } from '../../shared/domain/is-record.ts';
 import type { PlainData } from '../../kit/sim/plain.ts';
 
-const fieldOf = (value: PlainData | undefined, field: string): PlainData | undefined =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) && Object.hasOwn(value, field)
-    ? (value as Readonly<Record<string, PlainData | undefined>>)[field]
-    : undefined;
+const fieldOf = (value: PlainData | undefined, field: string): unknown =>
+  isRecord(value) && Object.hasOwn(value, field) ? value[field] : undefined;
 
 /** The `term` field of a node's state or a message, if it is a non-negative integer. */
 export const termOf = (value: PlainData | undefined): number | undefined => {

@@ -20,23 +20,18 @@ const cell = (state: PlainData | undefined, field: string): string => {
 /** A table of each node's status and visible state. */
 export function StateTable({ nodes, caption }: { nodes: readonly NodeSnapshot[]; caption: string }) {
   const fields = fieldsOf(nodes);
+  const heads = ['node', 'status', ...(fields.length > 0 ? fields : ['state'])];
   return (
     <div class="tl-table" role="group" aria-label={caption} tabIndex={0}>
       <table>
         <caption>{caption}</caption>
         <thead>
           <tr>
-            <th scope="col">node</th>
-            <th scope="col">status</th>
-            {fields.length > 0 ? (
-              fields.map((field) => (
-                <th key={field} scope="col">
-                  {field}
-                </th>
-              ))
-            ) : (
-              <th scope="col">state</th>
-            )}
+            {heads.map((head, index) => (
+              <th key={index} scope="col">
+                {head}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>

@@ -52,16 +52,15 @@ export function answerFrom(
   const found = 'call' in subject ? findCall(log, subject.call) : findItems(log, subject.items, subject.at);
   if (!found) return {};
   const formatTime = formatClock ?? ((time: number): string => formatStoryTime(time - origin, 2));
-  const formatValue = formatClock ?? ((time: number): string => `at ${formatTime(time)}`);
   const pattern = about && new ItemPattern(about);
   const telling: Telling = {
     subject: found.step,
     servings: found.step ? servingsOf(log, found.step) : [],
-    printer: new ValuePrinter(origin, formatValue, wideLimits, pattern),
+    printer: new ValuePrinter(origin, formatClock, wideLimits, pattern),
     formatTime,
     kept: only === undefined ? shortHistory : longHistory,
   };
-  const fullTelling = { ...telling, printer: new ValuePrinter(origin, formatValue, fullLimits, pattern) };
+  const fullTelling = { ...telling, printer: new ValuePrinter(origin, formatClock, fullLimits, pattern) };
   const tracePrinter = new ValuePrinter(origin, formatClock, traceLimits, pattern);
   const isInFinding = ({ touches }: Item): boolean => touches.some(({ access }) => pattern?.isInRow(access));
   const isFirst = (item: Item): boolean =>
