@@ -1,4 +1,3 @@
-import type { Point } from '../../shared/domain/point.ts';
 import type { Fault } from '../../kit/sim/fault.ts';
 import { print } from '../../kit/stories/print.ts';
 import { truncate } from '../../shared/domain/text.ts';
@@ -14,7 +13,7 @@ import { isInForce } from './input.ts';
 import { Links } from './links.tsx';
 import { linksAt } from './links.ts';
 import { Messages } from './messages.tsx';
-import { placesOf, RADII } from './places.ts';
+import { placesOf, RADII, type ClusterPoint } from './places.ts';
 
 /** How a kata customises the diagram of its cluster. */
 export interface ClusterAppearance {
@@ -112,7 +111,7 @@ function TimerRing({ node, at, time }: Pick<NodeButtonProps, 'node' | 'at'> & { 
 
 interface NodeButtonProps {
   node: NodeSnapshot;
-  at: Point | undefined;
+  at: ClusterPoint | undefined;
   note: string | undefined;
   isSlow: boolean;
   isChosen: boolean;

@@ -1,10 +1,13 @@
-import type { Point } from '../../shared/domain/point.ts';
+/** A point in the cluster diagram. The origin is the centre, and both axes run from -50 to 50. */
+export interface ClusterPoint {
+  readonly x: number;
+  readonly y: number;
+}
 
 /** The radius of the circle of nodes, and of one node. */
 export const RADII = { ring: 38, node: 10.5 };
 
-/** The origin is the centre of the diagram, and both axes run from -50 to 50. */
-export type Places = ReadonlyMap<string, Point>;
+export type Places = ReadonlyMap<string, ClusterPoint>;
 
 /** Arranges the nodes in a circle, with the first at the top. */
 export const placesOf = (nodes: readonly string[]): Places =>
@@ -19,7 +22,7 @@ export const placesOf = (nodes: readonly string[]): Places =>
 const sideOffset = 1.4;
 
 /** The point at `progress` (0 to 1) from the edge of one node to the edge of another. */
-export const between = (from: Point, to: Point, progress: number): Point => {
+export const between = (from: ClusterPoint, to: ClusterPoint, progress: number): ClusterPoint => {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
