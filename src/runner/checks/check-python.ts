@@ -10,23 +10,22 @@ import { variantsOf } from '../loaders/katas/variants/variants.ts';
 import { parseMdx } from '../../shared/loaders/markdown/mdx-tree.ts';
 import type { CheckRecorder } from '../../shared/checks/check-results.ts';
 import { planRuns, type Depth } from './plan.ts';
-import { checkImpostor } from './rules/check-impostor.ts';
-import { reportLaterStages } from './report-later-stages.ts';
 import { checkProvidedFiles } from './rules/check-provided.ts';
 import { checkRecorded } from './rules/check-recorded.ts';
 import { checkSamples, checkSolution, checkStarter } from './rules/check-reports.ts';
-import { checkStageSolution, stageSolutionTitle } from './rules/check-stage-solution.ts';
 import { requestOf, type Grader, type KataTrial } from './trials.ts';
+import { checkVariants } from './check-variants.ts';
 
 /** Proves a kata's Python in the sandbox, as its TypeScript is proven: by the starter, the solutions and impostors. */
 export async function checkPython(
   kata: LoadedKata & { drifted?: Files },
   hidden: StageSuite[],
   grade: Grader,
-  { attempt, record, remind }: CheckRecorder,
+  recorder: CheckRecorder,
   depth: Depth,
 ): Promise<void> {
   if (!hasPython(kata) && !kata.kata.python) return;
+  const { attempt, record, remind } = recorder;
   const loaded = await attempt(
     'Python: the files match the declarations, and the texts’ edits apply',
     async () => {
@@ -51,45 +50,26 @@ export async function checkPython(
   const outline = { stages, samples: Object.keys(samples), impostors, alternatives, stageSolutions };
   // The suites are proven already, so one order is enough.
   const runs = planRuns(outline, depth).filter(({ shuffleSeed }) => shuffleSeed === undefined);
+  const gradePython: Grader = (request) => grade(pythonRequest(kata.kata, kata.starter, request, starter));
   const trials = await Promise.all(
     runs.map(async (run): Promise<KataTrial> => {
       const request = requestOf(run, filesOf(run.subject), { ...kata.kata, hidden, samples });
-      return {
-        run,
-        report: withSuiteTitles(await grade(pythonRequest(kata.kata, kata.starter, request, starter))),
-      };
+      return { run, report: withSuiteTitles(await gradePython(request)) };
     }),
   );
   const of = (subject: string, suites = 'hidden'): KataTrial[] =>
     trials.filter(({ run }) => run.subject === subject && run.suites === suites);
   record('Python: the starter fails every stage', checkStarter(stages, of('starter')));
   record('Python: the solution passes every stage', checkSolution(of('solution')));
-  const gradeFiles = (files: Files): Promise<Report> => {
-    const whole = submitRequest({ files, stages: hidden, limits: kata.kata.limits });
-    return grade(pythonRequest(kata.kata, kata.starter, whole, starter));
-  };
-  await checkProvidedFiles(filesOf('solution'), kata.drifted ?? {}, gradeFiles, { record, remind });
+  const gradeFiles = (files: Files): Promise<Report> =>
+    gradePython(submitRequest({ files, stages: hidden, limits: kata.kata.limits }));
+  await checkProvidedFiles(filesOf('solution'), kata.drifted ?? {}, gradeFiles, recorder);
   if (Object.keys(samples).length > 0)
     record(
       'Python: the samples pass on the solution, and at least one fails on the starter',
       checkSamples(of('solution', 'samples'), of('starter', 'samples')),
     );
-  for (const { name, choice } of alternatives) {
-    const own = trials.filter(({ run }) => run.subject === `alternatives/${name}`);
-    record(`Python: alternative \`${name}\` passes every test`, checkSolution(own), choice);
-  }
-  for (const [index, { stage }] of stageSolutions.entries()) {
-    const own = trials.filter(({ run }) => run.subject === `stage-solutions/${stage}`);
-    record(`Python: ${stageSolutionTitle(stage)}`, checkStageSolution(index + 1, own, stageSolutions));
-  }
-  for (const impostor of impostors)
-    record(
-      `Python: impostor \`${impostor.name}\` is caught by \`${impostor.test}\``,
-      checkImpostor(impostor, (of('solution')[0] as KataTrial).report, of(`impostors/${impostor.name}`)),
-      impostor.belief,
-    );
-  const impostorTrials = impostors.flatMap(({ name }) => of(`impostors/${name}`));
-  reportLaterStages(impostorTrials, { record, remind });
+  await checkVariants(reference, async (subject, suites) => of(subject, suites), recorder, 'Python: ');
   if (depth !== 'full' || checkSolution(of('solution')).length > 0) return;
   // Tracing is slow, so each simulation and each property gets one seed.
   const request = {

@@ -7,16 +7,9 @@ import { compileModule } from '../../grading/compile/compile.ts';
 import type { CheckRecorder } from '../../shared/checks/check-results.ts';
 import type { Rules } from '../../shared/domain/kata/rules.ts';
 import { closestMatches } from '../../shared/loaders/closest-matches.ts';
-import {
-  checkImpostor,
-  checkExplanations,
-  checkDetectionRate,
-  checkHeadline,
-} from './rules/check-impostor.ts';
-import { reportLaterStages } from './report-later-stages.ts';
+import { checkExplanations, checkDetectionRate, checkHeadline } from './rules/check-impostor.ts';
 import { courseRoot, root } from '../../shared/loaders/root.ts';
 import { checkCoreSolution } from './rules/check-core.ts';
-import { checkStageSolution, stageSolutionTitle } from './rules/check-stage-solution.ts';
 import { checkHints } from './rules/check-hints.ts';
 import { testsIn, titleOf } from '../../shared/domain/test-reports.ts';
 import {
@@ -33,6 +26,7 @@ import { buildCatchTable, type CatchTableRow } from './catch-table.ts';
 import { checkDeterminism } from './rules/determinism.ts';
 import type { Depth } from './plan.ts';
 import type { KataTrial, TrialsOf } from './trials.ts';
+import { checkVariants } from './check-variants.ts';
 
 /**
  * Checks a kata's trials as they finish. Returns the catch table, which only a full check can fill.
@@ -41,9 +35,10 @@ export async function checkTrials(
   kata: LoadedKata,
   hidden: Files,
   trialsOf: TrialsOf,
-  { record, remind, advise }: CheckRecorder,
+  recorder: CheckRecorder,
   depth: Depth,
 ): Promise<CatchTableRow[]> {
+  const { record, remind, advise } = recorder;
   const stages = kata.kata.stages.map(({ id }) => id);
   const { draft = false } = kata.kata;
   const recordUnlessDraft = draft ? advise : record;
@@ -85,32 +80,7 @@ export async function checkTrials(
     record('every rule is tested, with every feature that could break it', problems);
   }
 
-  for (const { name, choice } of kata.alternatives) {
-    const onHidden = await trialsOf(`alternatives/${name}`);
-    const onSamples = await trialsOf(`alternatives/${name}`, 'samples');
-    record(`alternative \`${name}\` passes every test`, checkSolution([...onHidden, ...onSamples]), choice);
-  }
-
-  for (const [index, { stage }] of kata.stageSolutions.entries()) {
-    const onHidden = await trialsOf(`stage-solutions/${stage}`);
-    const onSamples = await trialsOf(`stage-solutions/${stage}`, 'samples');
-    record(
-      stageSolutionTitle(stage),
-      checkStageSolution(index + 1, [...onHidden, ...onSamples], kata.stageSolutions),
-    );
-  }
-
-  const impostors = new Map<string, KataTrial[]>();
-  for (const impostor of kata.impostors) {
-    const trials = await trialsOf(`impostors/${impostor.name}`);
-    impostors.set(impostor.name, trials);
-    record(
-      `impostor \`${impostor.name}\` is caught by \`${impostor.test}\``,
-      checkImpostor(impostor, solutionReport, trials),
-      impostor.belief,
-    );
-  }
-  reportLaterStages([...impostors.values()].flat(), { record, remind });
+  const impostors = await checkVariants(kata, trialsOf, recorder);
 
   const subjects = [starter, solution, ...impostors.values()];
   recordUnlessDraft('verdicts are the same in every run and test order', subjects.flatMap(checkDeterminism));
