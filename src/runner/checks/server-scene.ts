@@ -6,42 +6,34 @@ interface FetchHandler {
   fetch(request: Request): unknown;
 }
 
-/** The status of the response, or the reason why there is no response. */
-export interface SceneRequestResult {
-  title: string;
-  status?: number;
-  problem?: string;
-}
-
-/** Sends the requests in order, filling placeholders from earlier responses. */
+/** Sends the requests in order, filling placeholders from earlier responses. Returns the problems. */
 export async function sendRequests(
   handler: FetchHandler,
   requests: PreparedRequest[],
   baseUrl: string,
-): Promise<SceneRequestResult[]> {
+): Promise<string[]> {
   const bodies: string[] = [];
   const valueOf = (name: string) =>
     bodies.map((body) => readJsonField(body, name)).find((value) => value !== undefined);
-  const results: SceneRequestResult[] = [];
+  const problems: string[] = [];
   for (const prepared of requests) {
     const { title, target, method, headers, body } = fillPlaceholders(prepared, valueOf);
     const [blank] = placeholdersOf({ target, method, headers, body });
-    if (blank === undefined) {
-      const init = {
-        method,
-        headers: headers.map((pair): [string, string] => [...pair]),
-        ...(body !== '' && { body }),
-      };
-      const response = await handler.fetch(new Request(`${baseUrl}${target}`, init));
-      if (response instanceof Response) {
-        results.push({ title, status: response.status });
-        bodies.unshift(await response.text());
-      } else results.push({ title, problem: 'does not return a `Response`' });
-    } else
-      results.push({
-        title,
-        problem: `uses \`{{${blank}}}\`, which is not in the JSON of any earlier response`,
-      });
+    if (blank !== undefined) {
+      problems.push(`\`${title}\` uses \`{{${blank}}}\`, which is not in the JSON of any earlier response`);
+      continue;
+    }
+    const init = {
+      method,
+      headers: headers.map((pair): [string, string] => [...pair]),
+      ...(body !== '' && { body }),
+    };
+    const response = await handler.fetch(new Request(`${baseUrl}${target}`, init));
+    if (response instanceof Response) {
+      if (response.status >= 500)
+        problems.push(`the solution responds to \`${title}\` with ${response.status}, a server error`);
+      bodies.unshift(await response.text());
+    } else problems.push(`\`${title}\` does not return a \`Response\``);
   }
-  return results;
+  return problems;
 }

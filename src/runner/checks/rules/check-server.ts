@@ -5,7 +5,6 @@ import type { LoadedKata } from '../../loaders/katas/katas.ts';
 import type { Runtime } from '../../../grading/core/runtime.ts';
 import { playScene } from '../../../grading/core/scene.ts';
 import type { CheckRecorder } from '../../../shared/checks/check-results.ts';
-import type { SceneRequestResult } from '../server-scene.ts';
 import { hashSource } from '../../../shared/node/hash.ts';
 
 /** Starts a kata's `run.ts` and its server with the solution. */
@@ -65,15 +64,9 @@ export async function checkServer(
   bundled: string,
   runtime: Runtime,
 ): Promise<string[]> {
-  const played = await playScene<SceneRequestResult[]>(await sceneOf(bundled), solution, requests, runtime);
+  const played = await playScene<string[]>(await sceneOf(bundled), solution, requests, runtime);
   if ('failure' in played) return [`\`serve.ts\`, with the solution: ${played.failure.message}`];
-  return played.trace.flatMap(({ title, status = 0, problem }) => {
-    if (problem !== undefined) return [`\`requests.http\`: \`${title}\` ${problem}.`];
-    if (status < 500) return [];
-    return [
-      `\`requests.http\`: the solution responds to \`${title}\` with ${String(status)}, a server error.`,
-    ];
-  });
+  return played.trace.map((problem) => `\`requests.http\`: ${problem}.`);
 }
 
 /** Builds a scene that takes the requests as its input. */
