@@ -1,14 +1,15 @@
 import type { Stage } from '../../../shared/domain/kata/kata.ts';
 import { featuresOf } from '../../../shared/domain/kata/test-groups.ts';
 import type { Report, TestReport } from '../../../shared/domain/report.ts';
-import { describeTest, failuresIn, firstLine } from '../../../shared/domain/test-reports.ts';
+import { describeTest } from '../../../shared/domain/test-reports.ts';
+import { describeFailures } from './check-reports.ts';
 
 const hasFailed = ({ outcome }: TestReport): boolean => outcome !== 'passed';
 
 /** Checks the code from just before `part`. `report` has its core tests, up to those of `stage`. */
 export function checkBeforePart(stage: Stage, part: string, report: Report): string[] {
-  const earlier = failuresIn({ ...report, stages: report.stages.slice(0, -1) });
-  if (earlier.length > 0) return earlier.map(({ place, failure }) => `${place}: ${firstLine(failure)}`);
+  const earlier = describeFailures({ ...report, stages: report.stages.slice(0, -1) });
+  if (earlier.length > 0) return earlier;
   const parts = featuresOf(stage, report.stages.at(-1)?.tests ?? []);
   const index = parts.findIndex(({ title }) => title === part);
   if (index < 0) return [`the stage has no core tests of a feature \`${part}\``];

@@ -82,8 +82,12 @@ export function checkSamples(
   ];
 }
 
+/** One line for each failure, with its place. */
+export const describeFailures = (report: Report): string[] =>
+  failuresIn(report).map(({ place, failure }) => `${place}: ${firstLine(failure)}`);
+
 function failureReasons(report: Report): string[] {
-  const failures = failuresIn(report).map(({ place, failure }) => `${place}: ${firstLine(failure)}`);
+  const failures = describeFailures(report);
   const failedStages = report.stages
     .filter(({ state }) => state !== 'passed')
     .map(({ id }) => `stage \`${id}\` does not pass`);

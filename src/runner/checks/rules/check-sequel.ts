@@ -6,9 +6,9 @@ import { bundleSuites } from '../../loaders/bundles/suite-bundle.ts';
 import type { Files } from '../../../shared/domain/files.ts';
 import type { Follows } from '../../../shared/domain/kata/kata.ts';
 import type { Grader } from '../trials.ts';
-import { failuresIn, firstLine } from '../../../shared/domain/test-reports.ts';
 import { withSequelNames } from '../../../grading/renames/carry-forward.ts';
 import { renameFile } from '../../../grading/renames/rename-file.ts';
+import { describeFailures } from './check-reports.ts';
 
 /**
  * Checks a kata that `follows` another. It must start from the earlier kata's reference solution, and work
@@ -62,7 +62,6 @@ async function failuresWith(alternative: Files, kata: LoadedKata, grade: Grader)
   const request = submitRequest({ files, stages: await bundleSuites(kata), limits: kata.kata.limits });
   const report = await grade(request);
   if (report.state === 'passed') return [];
-  const [first] = failuresIn(report);
-  const why = first ? `${first.place}: ${firstLine(first.failure)}` : 'it does not pass';
+  const [why = 'it does not pass'] = describeFailures(report);
   return [`\`brought/\` fails in \`${kata.kata.slug}\`, ${why}`];
 }

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { coreState } from '../../../shared/domain/kata/core-tests.ts';
 import type { Report } from '../../../shared/domain/report.ts';
-import { failuresIn, firstLine } from '../../../shared/domain/test-reports.ts';
 import type { StageSolution } from '../../loaders/katas/variants/stage-solutions.ts';
 import type { KataTrial } from '../trials.ts';
+import { describeFailures } from './check-reports.ts';
 
 export const stageSolutionTitle = (stage: string): string =>
   `the solution of stage \`${stage}\` passes the core tests and samples so far, and fails the next stage, if any`;
@@ -39,6 +39,3 @@ function checkRun(report: Report): string[] {
     (failure) => `${failure} If the sample needs a later stage, begin its title with “stage <number>:”`,
   );
 }
-
-const describeFailures = (report: Report): string[] =>
-  failuresIn(report).map(({ place, failure }) => `${place}: ${firstLine(failure)}`);
