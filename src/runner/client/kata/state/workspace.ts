@@ -11,7 +11,6 @@ import { unsealSuites } from '../../../../grading/core/sealed-suite.ts';
 import type { Files } from '../../../../shared/domain/files.ts';
 import { openViewStateStore, type ViewStateStore } from '../../editor/view-state.ts';
 import type { Diagnostic } from '../../editor/diagnostics.ts';
-import { fingerprint } from '../../../../shared/domain/fingerprint.ts';
 import type { WorkspaceEditor } from '../../editor/workspace-editor.ts';
 import { kataProgress } from '../../../../shared/browser/storage/passes.ts';
 import { openTabsChannel } from '../../../../shared/browser/storage/tabs-channel.ts';
@@ -39,7 +38,7 @@ import type { PageLanguage } from '../../../../shared/domain/kata/work-id.ts';
 import { openPython, type Python } from './python.ts';
 import { openProgram, type Program } from './program.ts';
 import { openKataStorage } from './kata-storage.ts';
-import { createProjectDownload, fetchFolder } from './files/download-project.ts';
+import { createProjectDownload } from './files/download-project.ts';
 import { followPublication } from '../../../../shared/browser/loading/publication.ts';
 import { isSafelyStored, type CodeState } from '../../../../shared/browser/autosave/code.ts';
 import { openVerdicts, type Verdicts } from './results/verdicts.ts';
@@ -50,10 +49,7 @@ import { openPackages } from './packages.ts';
 /** The state and actions of a kata's page, which the views render and call. */
 export interface Workspace {
   kata: Kata;
-  scoring: PageData['scoring'];
-  suitesId: string;
-  hasEdgeTests: boolean;
-  rubric: PageData['rubric'];
+  data: PageData;
   language: PageLanguage;
   /** The ID of the stored code. */
   work: string;
@@ -77,20 +73,12 @@ export interface Workspace {
   live: LiveFigure | undefined;
   /** Only if the kata is a server. */
   program: Program | undefined;
-  /** The other languages, besides TypeScript, in which a starter can be downloaded. */
-  languages: StarterLanguage[];
-  /** Whether the folder runs as a program of its own. */
-  hasProject: boolean;
-  given: Pick<PageData, 'starter' | 'samples' | 'earlierParts'>;
   /** Downloads the kata as a standalone project. */
   downloadProject(language: StarterLanguage): Promise<void>;
-  /** Fetches the generated files of the kata's TypeScript folder. */
-  generatedFiles(): Promise<Files>;
   /** Missing while an open assignment withholds it. */
   solution: Solution | undefined;
   /** Missing if the kata has none, and while its solution is withheld. */
   stageSolutions: StageSolutions | undefined;
-  next: NextSteps;
   /** The kata to suggest after this one. */
   nextUnsolved(): Promise<NextSteps['katas'][number] | undefined>;
   /** Set once Monaco has loaded. */
@@ -195,9 +183,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
 
   return {
     kata,
-    scoring: data.scoring,
-    suitesId: fingerprint({ key: data.suite.key }),
-    rubric: data.rubric,
+    data,
     language,
     work,
     python,
@@ -220,15 +206,9 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     recordSteps: createStepRecorder(kata, code, hiddenSuites, loadWorker),
     exportActions,
     imports: createImportActions({ data, code, layout, notices, fit, importExport: exportActions.importAll }),
-    languages: (data.languages ?? []).filter((each) => each !== language),
-    hasEdgeTests: data.hasEdgeTests ?? false,
-    hasProject: !python && Boolean(data.projectNames?.length),
-    given: data,
     downloadProject: createProjectDownload(data, code, notices),
-    generatedFiles: () => fetchFolder(data, 'typescript'),
     solution: data.solution && openSolution(data.solution),
     stageSolutions: openStageSolutions(data, code, notices),
-    next: data.next,
     async nextUnsolved() {
       const solved = data.next.katas.map(async ({ slug, stages }) =>
         kataProgress(stages, await store.readResults(slug)).solved ? [slug] : [],

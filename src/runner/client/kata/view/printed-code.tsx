@@ -16,7 +16,7 @@ export function PrintedCode({ workspace, place, onPoint }: PrintedCodeProps) {
   const path = workspace.layout.activeFile.value;
   const text = workspace.code.session.value.files[path] ?? '';
   const [printed] = useState(readPrinted);
-  const isStarter = text === (workspace.given.starter[path] ?? workspace.given.samples[path]);
+  const isStarter = text === (workspace.data.starter[path] ?? workspace.data.samples[path]);
   const html = useHighlighted(text, isStarter ? printed.get(path) : undefined);
   // Scroll to the position that the editor will restore.
   useLayoutEffect(() => {

@@ -13,7 +13,8 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
   const file = useRef<HTMLInputElement>(null);
   const folder = useRef<HTMLInputElement>(null);
   const menu = useRef<HTMLDetailsElement>(null);
-  const { imports, history } = workspace;
+  const { data, imports, history } = workspace;
+  const otherLanguages = data.languages?.filter((each) => each !== workspace.language) ?? [];
   const close = (): void => {
     menu.current?.removeAttribute('open');
     menu.current?.querySelector('summary')?.focus();
@@ -51,7 +52,7 @@ export function WorkMenu({ workspace }: { workspace: Workspace }) {
           <li class="menu-heading">To your computer</li>
           {entry('Hand in…', () => openDialog('hand-in'))}
           {entry('Download as a project', () => workspace.downloadProject(workspace.language))}
-          {workspace.languages.map((language) =>
+          {otherLanguages.map((language) =>
             entry(`Download the ${languageLabels[language]} starter`, () =>
               workspace.downloadProject(language),
             ),

@@ -8,7 +8,8 @@ const unchecked = 'The site cannot be reached, so its tests may have changed.';
 
 /** How the work will be scored and, for an assignment, what this code earns with the published tests. */
 export function HandInPoints({ workspace }: { workspace: Workspace }) {
-  const { code, derived, verdicts, rubric, scoring, hasEdgeTests } = workspace;
+  const { code, derived, verdicts } = workspace;
+  const { rubric, scoring, hasEdgeTests = false } = workspace.data;
   const [wasReached, setWasReached] = useState<boolean>();
   useEffect(() => {
     let isOpen = true;

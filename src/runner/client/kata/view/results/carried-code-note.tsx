@@ -6,12 +6,12 @@ import { useFollowUp } from './use-follow-up.ts';
 
 /** Says so if a failed test of a sequel passes with our code from an earlier kata in place of the learner's. */
 export function CarriedCodeNote(props: Stepping) {
-  const { verdicts, derived, next } = props.workspace;
+  const { verdicts, derived, data } = props.workspace;
   const { kind, test } = props.request;
   // Nobody has asked for these runs, so they must not delay the verdict.
   const isDue = kind === 'submit' && !verdicts.grading.value && !derived.isOutdated(kind);
   const part = useFollowUp(test, isDue, (signal) => findFailingPart(props, signal));
-  const earlier = next.katas.find(({ slug }) => slug === part?.kata);
+  const earlier = data.next.katas.find(({ slug }) => slug === part?.kata);
   if (!earlier) return null;
   return (
     <p class="failure-alone">
@@ -29,8 +29,8 @@ async function findFailingPart(
   { workspace, request: { kind, test } }: Stepping,
   signal: AbortSignal,
 ): Promise<EarlierPart | undefined> {
-  const { kata, code, given, stageSolutions, verdicts } = workspace;
-  const { earlierParts = [], starter } = given;
+  const { kata, code, data, stageSolutions, verdicts } = workspace;
+  const { earlierParts = [], starter } = data;
   if (earlierParts.length === 0) return undefined;
   const { files } = code.session.peek();
   const index = kata.stages.findIndex(({ id }) => id === test.stage);

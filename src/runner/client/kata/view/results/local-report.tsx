@@ -9,10 +9,11 @@ import { stageRows } from '../../verdict/stages.ts';
 import { FailureView } from './failure-view.tsx';
 import { StageView } from './stage-view.tsx';
 import { Button, LinkButton } from '../../../../../shared/ui/buttons.tsx';
+import { fingerprint } from '../../../../../shared/domain/fingerprint.ts';
 
 /** The report of a local run. It is about other code than the editor's, so it has no links into the editor. */
 export function LocalReport({ workspace, opened }: { workspace: Workspace; opened: OpenedReport }) {
-  const { kata, imports, verdicts } = workspace;
+  const { kata, data, imports, verdicts } = workspace;
   const { report, suites, selection, invalidTraces } = opened;
   const rows =
     suites === 'hidden'
@@ -53,7 +54,7 @@ export function LocalReport({ workspace, opened }: { workspace: Workspace; opene
             The run was limited to {limits.map(([name, value]) => `${name} “${value}”`).join(', ')}.
           </p>
         )}
-        {suites === 'hidden' && opened.suitesId !== workspace.suitesId && (
+        {suites === 'hidden' && opened.suitesId !== fingerprint({ key: data.suite.key }) && (
           <p class="stale">The folder’s tests may be out of date. Download it again for the current ones.</p>
         )}
         {invalidTraces > 0 && (

@@ -35,7 +35,7 @@ export function achievementOf({ kata, derived }: Workspace): string | undefined 
 
 /** After a submission that passed a part or a stage, or solved the kata: what it achieved, and where to continue. */
 export function NextStep({ workspace, report }: NextStepProps) {
-  const { kata, derived, program, hasProject } = workspace;
+  const { kata, data, derived, program } = workspace;
   const achievement = achievementOf(workspace);
   if (!achievement) return null;
   const isSolved = passesCore(report);
@@ -47,6 +47,7 @@ export function NextStep({ workspace, report }: NextStepProps) {
   const milestone = next && kata.stages.slice(0, passed).findLast((stage) => stage.built);
   const built = isSolved ? workspace.solution?.built : milestone?.built;
   const isToHandIn = isSolved && kata.assignment === 'open';
+  const hasProject = !data.python && Boolean(data.projectNames?.length);
   const download = (): void => void workspace.downloadProject(workspace.language);
   // The program then has the way on.
   const runs = program?.scripts && (isSolved || (milestone && milestone === derived.advance.value?.passed));
@@ -96,7 +97,7 @@ type Destination = NextSteps['lesson'];
  * The next step of the chosen track, if that has this kata. Otherwise the next unsolved kata or, after the main track's
  * last one, its summary. Undefined while the progress is being read.
  */
-function useWayOn({ next, nextUnsolved }: Workspace): Destination {
+function useWayOn({ data: { next }, nextUnsolved }: Workspace): Destination {
   const [suggestion, setSuggestion] = useState<Destination>();
   useEffect(() => {
     const suggest = (kata: NextSteps['katas'][number] | undefined): void => {
@@ -135,14 +136,15 @@ export function WayOn({ workspace, look }: { workspace: Workspace; look?: string
 
 /** What a solved kata still offers: its edge cases, and its sequels. */
 function FurtherWork({ workspace, report }: NextStepProps) {
+  const { kata, next, rubric } = workspace.data;
   const way = useWayOn(workspace);
   // A sequel of several katas would take longer than its estimate says.
-  const sequels = workspace.next.katas.filter((other) => earlierSlugs(other).join() === workspace.kata.slug);
+  const sequels = next.katas.filter((other) => earlierSlugs(other).join() === kata.slug);
   return (
     <>
       {report.state !== 'passed' && (
         <p class="soft">
-          {countsEdgeTests(workspace.rubric)
+          {countsEdgeTests(rubric)
             ? 'For full points, handle the edge cases below.'
             : 'The edge cases below are optional.'}
         </p>

@@ -206,7 +206,7 @@ function EdgeResults(props: ResultsProps) {
   };
   return (
     <details class="test-fold edge-results" {...fold}>
-      <summary>{edgeCasesSummary(edgeCases, countsEdgeTests(workspace.rubric))}</summary>
+      <summary>{edgeCasesSummary(edgeCases, countsEdgeTests(workspace.data.rubric))}</summary>
       {fold.open && (
         <>
           <p class="soft">

@@ -5,6 +5,7 @@ import type { Workspace } from '../../state/workspace.ts';
 import type { OpenPort } from '../../terminal/ports.ts';
 import type { ShellScreen, TerminalSession } from '../../terminal/terminal-session.ts';
 import { LinkButton } from '../../../../../shared/ui/buttons.tsx';
+import { fetchFolder } from '../../state/files/download-project.ts';
 
 /** The terminal of a running WebContainer. It loads when its tab is first shown, and keeps running while hidden. */
 export function ShellView({ workspace, isVisible }: { workspace: Workspace; isVisible: boolean }) {
@@ -12,7 +13,8 @@ export function ShellView({ workspace, isVisible }: { workspace: Workspace; isVi
   const [problem, setProblem] = useState<string>();
   const { loaded, error = problem } = useLazy(
     'The terminal',
-    () => Promise.all([import('../../terminal/terminal-session.ts'), workspace.generatedFiles()]),
+    () =>
+      Promise.all([import('../../terminal/terminal-session.ts'), fetchFolder(workspace.data, 'typescript')]),
     isVisible,
   );
   useEffect(() => {
