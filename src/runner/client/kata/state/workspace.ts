@@ -107,7 +107,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   const channel = openTabsChannel(kata.slug);
   const fit = createFitToStarter(data, notices, () => code.autosave);
   const storage = await openKataStorage(data, channel, fit);
-  const { code, store, results, foreignPasses, areResultsUnread } = storage;
+  const { code, store } = storage;
 
   const files = tabOrder(Object.keys(code.session.value.files), kata.entry);
   const runtimes = openRuntimes(kata);
@@ -138,6 +138,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     packages?.load().catch(() => undefined);
   });
   const verdicts = openVerdicts({
+    ...storage,
     gradeInRuntime: runtimes.gradeInRuntime,
     limits: kata.limits,
     clearMocks: kata.clearMocks,
@@ -152,11 +153,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
     hiddenSuites,
     loadScripts: packages?.load,
     now: Date.now,
-    results,
-    foreignPasses,
-    areResultsUnread,
     lastRestart: openRestart(work, code.session),
-    store,
     saveSnapshot: (submitted, passes) => void code.autosave.saveSnapshot(submitted, 'submit', passes),
     onStored: () => channel.post('results'),
   });
@@ -179,7 +176,7 @@ export async function openWorkspace(data: PageData): Promise<Workspace> {
   });
   const live =
     data.scene === undefined ? undefined : createLiveFigure(data.scene, data, code.session, sceneRuntime);
-  const exportActions = createExportActions({ store, code, verdicts, notices });
+  const exportActions = createExportActions(storage, verdicts, notices);
 
   return {
     kata,

@@ -1,10 +1,9 @@
 import { availableLocalStorage } from '../../../../../shared/browser/storage/course-storage.ts';
 import { unsavedWork } from '../../../../../shared/browser/storage/unsaved-work.ts';
 import { downloadFile } from '../../../../../shared/browser/storage/export/download.ts';
-import type { WorkspaceStore } from '../../../../../shared/browser/storage/database/store.ts';
 import { loaderWithNotice, type Notices } from '../notices.ts';
-import type { CodeState } from '../../../../../shared/browser/autosave/code.ts';
 import type { Verdicts } from '../results/verdicts.ts';
+import type { KataStorage } from '../kata-storage.ts';
 
 /** Export and import on a kata's page. */
 export interface ExportActions {
@@ -14,14 +13,11 @@ export interface ExportActions {
   importAll(file: File): Promise<string | undefined>;
 }
 
-interface ExportActionsOptions {
-  store: WorkspaceStore;
-  code: CodeState;
-  verdicts: Verdicts;
-  notices: Notices;
-}
-
-export function createExportActions({ store, code, verdicts, notices }: ExportActionsOptions): ExportActions {
+export function createExportActions(
+  { store, code }: KataStorage,
+  verdicts: Verdicts,
+  notices: Notices,
+): ExportActions {
   const loadExport = loaderWithNotice(
     notices,
     'The export',
