@@ -52,11 +52,7 @@ export function mount(workspace: Workspace): void {
   openCurrentFile(workspace);
   scrollEditor(workspace);
   scrollBrief(elementById('pane-brief'), workspace);
-  listenForShortcuts({
-    startRun: (kind) => void workspace.startRun(kind),
-    save: () => void workspace.save(),
-    failure: (step) => goToFailure(workspace, step),
-  });
+  listenForShortcuts(workspace);
   addCopyButtons(frame);
   addProgramButton(workspace);
   linkToEditor(elementById('skip-to-editor'), workspace);
@@ -155,23 +151,4 @@ function markParts({ derived: { currentStage, parts } }: Workspace): () => void 
     heading?.setAttribute('data-part', index < passed ? 'passed' : 'current'),
   );
   return () => headings.forEach((heading) => heading?.removeAttribute('data-part'));
-}
-
-const failed = ['failed', 'timeout', 'crashed'].map((outcome) => `.test[data-outcome=${outcome}] summary`);
-
-/** Opens and focuses the next or previous failed test in the visible results, wrapping around. */
-function goToFailure({ layout }: Workspace, step: 1 | -1): void {
-  layout.show('results');
-  const found = [...document.querySelectorAll<HTMLElement>(`#results-panel :is(${failed.join()})`)];
-  const at = found.findIndex((each) => each.parentElement?.contains(document.activeElement));
-  const next = found.at((at < 0 && step < 0 ? step : at + step) % found.length);
-  if (!next) return;
-  for (
-    let around = next.closest('details');
-    around;
-    around = around.parentElement?.closest('details') ?? null
-  )
-    around.open = true;
-  next.focus();
-  next.scrollIntoView({ block: 'nearest' });
 }
