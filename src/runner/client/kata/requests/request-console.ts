@@ -1,10 +1,10 @@
-import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
+import { signal, effect, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { HttpRequest, PreparedRequest } from '../../../../shared/domain/http.ts';
 import { fillPlaceholders } from '../../../../shared/domain/kata/requests-file.ts';
 import { draftOf, parseDraft, type RequestDraft } from './draft.ts';
-import { redirectOf } from './redirect.ts';
-import { createRequestLog, type HttpExchange, type RequestLog } from './log.ts';
+import { createRequestLog, type RequestLog } from './log.ts';
 import type { ServerSupervisor } from './server-supervisor.ts';
+import { jsonItem } from '../../../../shared/browser/storage/stored-item.ts';
 
 /** Sends requests to the learner's server and logs the responses. */
 export interface RequestConsole {
@@ -15,19 +15,24 @@ export interface RequestConsole {
   log: RequestLog;
   /** Sends the draft. */
   send(): void;
-  resend(exchange: HttpExchange): void;
+  resend(request: HttpRequest): Promise<void>;
   /** Loads a request into the draft, and fills in the placeholders whose values are known. */
   edit(request: HttpRequest): void;
-  /** Follows a response's `Location` if it points to this server. */
-  follow(exchange: HttpExchange): void;
+  /** Sends the request to which a response redirects, and loads it into the draft. */
+  follow(request: HttpRequest): void;
   restart(): void;
 }
 
+/** The draft is stored under the kata's `slug`. */
 export function openRequestConsole(
   prepared: readonly PreparedRequest[],
   supervisor: ServerSupervisor,
+  slug: string,
 ): RequestConsole {
-  const draft = signal(draftOf(prepared[0] ?? { method: 'GET', target: '/', headers: [], body: '' }));
+  const untouched = draftOf(prepared[0] ?? { method: 'GET', target: '/', headers: [], body: '' });
+  const saved = jsonItem<RequestDraft>('request', slug);
+  const draft = signal(saved.read() ?? untouched);
+  effect(() => saved.write(draft.value === untouched ? undefined : draft.value));
   const problem = signal<string | undefined>();
   const log = createRequestLog();
   supervisor.note.subscribe((note) => note && log.note(note.text, note.failure));
@@ -41,23 +46,21 @@ export function openRequestConsole(
   return {
     prepared,
     draft,
-    problem: computed(() => problem.value),
+    problem,
     log,
     send() {
       const read = parseDraft(draft.value, log.valueOf);
       problem.value = 'problem' in read ? read.problem : undefined;
       if ('request' in read) void dispatch(read.request);
     },
-    resend: ({ request }) => void dispatch(request),
+    resend: dispatch,
     edit(request) {
       problem.value = undefined;
       draft.value = draftOf(fillPlaceholders(request, log.valueOf));
     },
-    follow({ request, answer, baseUrl }) {
-      const next = answer?.response && redirectOf(request, answer.response, baseUrl);
-      if (!next || 'outside' in next) return;
-      draft.value = draftOf(next.request);
-      void dispatch(next.request);
+    follow(request) {
+      draft.value = draftOf(request);
+      void dispatch(request);
     },
     restart: () => supervisor.restart(),
   };

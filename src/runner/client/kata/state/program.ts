@@ -1,11 +1,8 @@
-import { computed, effect, signal, type Signal } from '@preact/signals';
+import { computed, signal, type Signal } from '@preact/signals';
 import type { CodeState } from '../../../../shared/browser/autosave/code.ts';
-import { jsonItem } from '../../../../shared/browser/storage/stored-item.ts';
-import type { PreparedRequest } from '../../../../shared/domain/http.ts';
 import type { ServerRuntime } from '../../../../grading/core/serve-protocol.ts';
 import { gradedFiles } from '../../../../grading/verdict/submission.ts';
 import type { PageData } from '../page-data.ts';
-import type { RequestDraft } from '../requests/draft.ts';
 import { openRequestConsole, type RequestConsole } from '../requests/request-console.ts';
 import { ServerSupervisor } from '../requests/server-supervisor.ts';
 import type { KataLayout } from './layout.ts';
@@ -44,7 +41,7 @@ export function openProgram(
   return {
     server,
     scripts: served.scripts,
-    requests: served.requests && openRequests(served.requests, server, kata.slug),
+    requests: served.requests && openRequestConsole(served.requests, server, kata.slug),
     view,
     show() {
       view.value = firstView;
@@ -52,15 +49,4 @@ export function openProgram(
       requestAnimationFrame(() => document.getElementById('pane-terminal')?.focus());
     },
   };
-}
-
-/** The request console, whose draft is stored. */
-function openRequests(prepared: PreparedRequest[], server: ServerSupervisor, slug: string): RequestConsole {
-  const opened = openRequestConsole(prepared, server);
-  const { draft } = opened;
-  const untouched = draft.value;
-  const saved = jsonItem<RequestDraft>('request', slug);
-  draft.value = saved.read() ?? untouched;
-  effect(() => saved.write(draft.value === untouched ? undefined : draft.value));
-  return opened;
 }

@@ -36,8 +36,8 @@ export function ExchangeView({ exchange, requests, isNewest, onReveal }: Exchang
       )}
       <SentRequest request={request} />
       <p class="exchange-actions">
-        <RedirectLink exchange={exchange} onFollow={() => requests.follow(exchange)} />
-        <LinkButton onClick={() => requests.resend(exchange)}>Resend</LinkButton>
+        <RedirectLink exchange={exchange} requests={requests} />
+        <LinkButton onClick={() => void requests.resend(request)}>Resend</LinkButton>
         <LinkButton onClick={() => requests.edit(request)}>Edit</LinkButton>
       </p>
     </details>
@@ -85,12 +85,14 @@ function SentRequest({ request }: { request: HttpRequest }) {
   );
 }
 
-function RedirectLink({ exchange, onFollow }: { exchange: HttpExchange; onFollow: () => void }) {
+function RedirectLink({ exchange, requests }: Pick<ExchangeProps, 'exchange' | 'requests'>) {
   const { request, answer, baseUrl } = exchange;
   const next = answer?.response && redirectOf(request, answer.response, baseUrl);
   if (!next) return null;
   if ('request' in next) {
-    return <LinkButton onClick={onFollow}>Follow to {next.request.target}</LinkButton>;
+    return (
+      <LinkButton onClick={() => requests.follow(next.request)}>Follow to {next.request.target}</LinkButton>
+    );
   }
   if (!isHttpUrl(next.outside)) return <span class="soft">Browsers cannot open {next.outside}</span>;
   return (
