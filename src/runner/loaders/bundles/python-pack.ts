@@ -4,7 +4,6 @@
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { compileFunction } from 'node:vm';
@@ -20,12 +19,12 @@ import { importedFiles } from '../../../shared/loaders/files/imported-sources.ts
 import { sourceVersion } from '../../../shared/loaders/files/source-version.ts';
 import { readFiles } from '../../../shared/loaders/files/folder.ts';
 import { shortHash } from '../../../shared/node/hash.ts';
-import { root } from '../../../shared/loaders/root.ts';
+import { root, packageFolder } from '../../../shared/loaders/root.ts';
 
 /** Pyodide's package has no licence file. The path is relative to Lockstep's folder. */
 export const pythonLicence = 'src/grading/python/LICENSE';
 
-const pyodideDir = (): string => dirname(createRequire(join(root, 'package.json')).resolve('pyodide'));
+const pyodideDir = (): string => packageFolder('pyodide');
 
 /** Importing one of these would otherwise compile its source in every run. */
 const preloaded =

@@ -2,6 +2,7 @@
 import type { LocalCluster } from './cluster.ts';
 import { formatStatus, type LocalNodeProcess } from './node-process.ts';
 import { RequestError } from './request-error.ts';
+import { createLimiter } from '../../../shared/domain/concurrency.ts';
 
 interface Command {
   usage: string;
@@ -134,7 +135,7 @@ export const commandNames = Object.keys(commands);
 /** Returns a function that runs a command line and resolves to its output, or rejects with a `RequestError`. */
 export function createControl(cluster: LocalCluster): (line: string) => Promise<string> {
   // Commands that change the cluster run one at a time, or two restarts could share a node's file.
-  let previous: Promise<unknown> = Promise.resolve();
+  const limit = createLimiter(1);
   return async (line) => {
     const [, name = '', text = ''] = /^(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
@@ -143,8 +144,6 @@ export function createControl(cluster: LocalCluster): (line: string) => Promise<
       throw new RequestError(400, `There is no command ${JSON.stringify(name.slice(0, 40))}. Use ${known}.`);
     }
     if (name === 'send' || name === 'status') return command.run(cluster, text);
-    const result = previous.then(() => command.run(cluster, text));
-    previous = result.catch(() => undefined);
-    return result;
+    return limit(async () => command.run(cluster, text));
   };
 }

@@ -1,4 +1,5 @@
 import { getHeader, type HttpRequest, type HttpResponse } from '../../../../shared/domain/http.ts';
+import { orUndefined } from '../../../../shared/domain/or-undefined.ts';
 
 /** Another request to this server, or an external URL. */
 type Redirect = { request: HttpRequest } | { outside: string };
@@ -18,13 +19,8 @@ export function redirectOf(sent: HttpRequest, response: HttpResponse, baseUrl: s
   return { request: { method: sent.method === 'HEAD' ? 'HEAD' : 'GET', target, headers, body: '' } };
 }
 
-export function resolveUrl(location: string, base: string): URL | undefined {
-  try {
-    return new URL(location, base);
-  } catch {
-    return undefined;
-  }
-}
+export const resolveUrl = (location: string, base: string): URL | undefined =>
+  orUndefined(() => new URL(location, base));
 
 /** Only these are safe to open: a `javascript:` URL would run in this page. */
 export const isHttpUrl = (url: string): boolean => /^https?:/.test(url);

@@ -2,6 +2,7 @@ import type { Files } from '../../../../shared/domain/files.ts';
 import { inputLimits } from '../../../../shared/domain/input/limits.ts';
 import { withLineFeeds, withoutBom } from '../../../../shared/browser/editor-text.ts';
 import { isValidFileName } from '../state/files/file-names.ts';
+import { createLimiter } from '../../../../shared/domain/concurrency.ts';
 
 /** The part of a WebContainer's file system that synchronisation uses. */
 export interface SyncedFileSystem {
@@ -86,15 +87,11 @@ export function createFileSync(
     }
   };
 
-  let queue = Promise.resolve();
-  return () => {
-    queue = queue
-      .then(pass)
-      .catch((error: Error) =>
-        notifyOnce(`The terminal’s files could not be synchronised: ${error.message}`),
-      );
-    return queue;
-  };
+  const limit = createLimiter(1);
+  return () =>
+    limit(pass).catch((error: Error) =>
+      notifyOnce(`The terminal’s files could not be synchronised: ${error.message}`),
+    );
 }
 
 /** `files`, with `paths` as they are on disk. */
