@@ -82,10 +82,19 @@ export async function createWorkspaceEditor(
   if (options.sharesUndo) shareUndo(instance);
   let activePath = options.activePath;
   const views = new Map(Object.entries(options.viewState?.views ?? {}));
-  const tabs = createTabs(instance, models.get, views);
+  const saveView = (): void => {
+    if (instance.getModel()) views.set(activePath, instance.saveViewState());
+  };
   const show = (path: string): void => {
-    activePath = path;
-    tabs.show(path);
+    const model = models.get(path);
+    if (model && model !== instance.getModel()) {
+      saveView();
+      activePath = path;
+      instance.setModel(model);
+      instance.updateOptions({ ariaLabel: path });
+      const view = views.get(path);
+      if (view) instance.restoreViewState(view);
+    }
     instance.updateOptions({ readOnly: options.isReadOnly?.(path) ?? false });
   };
   const reveal: WorkspaceEditor['reveal'] = (path, line, column) => {
@@ -126,7 +135,7 @@ export async function createWorkspaceEditor(
     format: async () => instance.getAction('editor.action.formatDocument')?.run(),
     focus: () => instance.focus(),
     saveViewState() {
-      tabs.saveView();
+      saveView();
       return { views: Object.fromEntries(views), top: instance.getScrollTop() };
     },
     dispose() {
@@ -199,29 +208,4 @@ async function highlightFirstLines(monaco: Monaco, model: editor.ITextModel | un
     monaco.editor.colorizeModelLine(model, line);
     if (line % 10 === 1) await new Promise((resolve) => setTimeout(resolve));
   }
-}
-
-/** Switches between models, saving and restoring each file's view state in `views`. */
-function createTabs(
-  instance: editor.IStandaloneCodeEditor,
-  getModel: (path: string) => editor.ITextModel | undefined,
-  views: Map<string, editor.ICodeEditorViewState | null>,
-) {
-  let activePath: string | undefined;
-  const saveView = (): void => {
-    if (activePath !== undefined && instance.getModel()) views.set(activePath, instance.saveViewState());
-  };
-  return {
-    saveView,
-    show(path: string): void {
-      const next = getModel(path);
-      if (!next || next === instance.getModel()) return;
-      saveView();
-      activePath = path;
-      instance.setModel(next);
-      instance.updateOptions({ ariaLabel: path });
-      const view = views.get(path);
-      if (view) instance.restoreViewState(view);
-    },
-  };
 }
