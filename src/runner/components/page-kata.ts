@@ -22,15 +22,12 @@ interface KataLocals {
   withheldHints?: boolean[];
 }
 
-/** Makes the kata available to the components in its brief and hints. */
-export function providePageKata(locals: object, kata: Kata, withheldHints: readonly boolean[] = []): void {
-  Object.assign(locals satisfies KataLocals, { kata, hints: [], withheldHints: [...withheldHints] });
+/** Makes the kata, and an assignment's rubric, available to the components in its brief and hints. */
+export function providePageKata(locals: object, kata: Kata, withheldHints: readonly boolean[] = [], rubric?: Rubric): void {
+  Object.assign(locals satisfies KataLocals, { kata, rubric, hints: [], withheldHints: [...withheldHints] });
 }
 
-/** Makes an assignment's rubric available to the components in its brief. */
-export function providePageRubric(locals: object, rubric: Rubric | undefined): void {
-  Object.assign(locals satisfies KataLocals, { rubric });
-}
+
 
 export const pageRubric = (locals: object): Rubric | undefined => (locals as KataLocals).rubric;
 
