@@ -63,7 +63,6 @@ const hiddenFilesDelayMs = 800;
 
 /** After each edit, checks the files that are not open, since they may import the edited one. Returns a function that stops. */
 export function checkHiddenFiles({ typeChecker }: Monaco, models: FileModels): () => void {
-  let currentCheck = new AbortController();
   // One file at a time, so that a completion never waits for all of them.
   const check = async (signal: AbortSignal): Promise<void> => {
     for (const [, model] of models.all()) {
@@ -72,14 +71,5 @@ export function checkHiddenFiles({ typeChecker }: Monaco, models: FileModels): (
         await typeChecker.checkFile(model, signal);
     }
   };
-  const stopWatching = models.watch(() => {
-    currentCheck.abort();
-    currentCheck = new AbortController();
-    const { signal } = currentCheck;
-    setTimeout(() => void check(signal), hiddenFilesDelayMs);
-  });
-  return () => {
-    stopWatching();
-    currentCheck.abort();
-  };
+  return models.checkAfterChanges(check, hiddenFilesDelayMs);
 }

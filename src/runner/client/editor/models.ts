@@ -12,8 +12,15 @@ export interface FileModels {
   all(): [path: string, model: editor.ITextModel][];
   /** Updates the models to match `files`, as one undoable edit per file or by `direction`. Does not call `onChange`. */
   setFiles(files: Files, direction?: UndoDirection): void;
-  /** Calls `listener` when any file is edited, added or removed. Returns a function that unsubscribes. */
-  watch(listener: () => void): () => void;
+  /**
+   * Calls `check` a while after any file is edited, added or removed, and at once if it `startsNow`. The next change
+   * aborts its signal. Returns a function that stops.
+   */
+  checkAfterChanges(
+    check: (signal: AbortSignal) => Promise<void>,
+    delayMs: number,
+    startsNow?: boolean,
+  ): () => void;
   dispose(): void;
 }
 
@@ -72,9 +79,19 @@ export function createFileModels(
     get: (path) => models.get(path),
     all: () => [...models],
     setFiles,
-    watch(listener) {
-      const subscription = changes.event(listener);
-      return () => subscription.dispose();
+    checkAfterChanges(check, delayMs, startsNow = false) {
+      let currentCheck = new AbortController();
+      const subscription = changes.event(() => {
+        currentCheck.abort();
+        currentCheck = new AbortController();
+        const { signal } = currentCheck;
+        setTimeout(() => void check(signal), delayMs);
+      });
+      if (startsNow) void check(currentCheck.signal);
+      return () => {
+        subscription.dispose();
+        currentCheck.abort();
+      };
     },
     dispose: () => [...models.keys()].forEach(close),
   };

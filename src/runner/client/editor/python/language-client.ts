@@ -19,7 +19,6 @@ export function attachLanguageServer(
 ): () => void {
   const pythonModels = (): ReturnType<FileModels['all']> =>
     models.all().filter(([, model]) => model.getLanguageId() === 'python');
-  let currentCheck = new AbortController();
 
   function sendFiles(): void {
     server.setFiles(Object.fromEntries(pythonModels().map(([path, model]) => [path, model.getValue()])));
@@ -51,15 +50,6 @@ export function attachLanguageServer(
     }
   }
 
-  function scheduleCheck(): void {
-    currentCheck.abort();
-    currentCheck = new AbortController();
-    const { signal } = currentCheck;
-    setTimeout(() => {
-      void check(signal);
-    }, debounceMs);
-  }
-
   const requestAt: RequestAt = (method, model, { lineNumber, column }, context) => {
     const [path] = pythonModels().find(([, own]) => own === model) ?? [];
     // The models of a diff are not in the workspace.
@@ -79,11 +69,9 @@ export function attachLanguageServer(
     },
   });
   const providers = [...registerProviders(monaco, server, requestAt), definitions];
-  const stopWatching = models.watch(scheduleCheck);
-  void check(currentCheck.signal);
+  const stopChecking = models.checkAfterChanges(check, debounceMs, true);
   return () => {
-    stopWatching();
-    currentCheck.abort();
+    stopChecking();
     for (const provider of providers) provider.dispose();
     monaco.editor.removeAllMarkers(markerOwner);
   };
