@@ -1,12 +1,6 @@
-import type { TestKind } from '../../shared/domain/kata/kata.ts';
+import type { TestKind, Impostor } from '../../shared/domain/kata/kata.ts';
 
-interface ImpostorOutline {
-  name: string;
-  stage: string;
-  test: string;
-  kind?: TestKind;
-  stageSolution?: string | undefined;
-}
+type ImpostorOutline = Pick<Impostor, 'stage' | 'test' | 'stageSolution'> & { name: string; kind?: TestKind };
 
 /** The parts of a kata that determine its runs. Stages are IDs, in order. */
 export interface KataOutline {

@@ -9,10 +9,10 @@ import { listFolder, readFiles } from '../../../shared/loaders/files/folder.ts';
 import { readSourceFile } from '../../../shared/loaders/files/read-source.ts';
 import { displayPath, folderError } from '../../../shared/loaders/problems.ts';
 import { root } from '../../../shared/loaders/root.ts';
-import { readAlternatives, type LoadedAlternative } from './variants/alternatives.ts';
-import { completeImpostors, readImpostors, type LoadedImpostor } from './variants/impostors.ts';
+import { readAlternatives } from './variants/alternatives.ts';
+import { completeImpostors, readImpostors } from './variants/impostors.ts';
 import { loadEarlierKatas, type LoadedKata } from './katas.ts';
-import { readStageSolutions, type StageSolution } from './variants/stage-solutions.ts';
+import { readStageSolutions } from './variants/stage-solutions.ts';
 
 /** A language whose nodes speak the node protocol. */
 export type Language = Exclude<StarterLanguage, 'typescript'>;
@@ -123,12 +123,7 @@ export async function readStarter(source: KataSource, language: Language): Promi
 }
 
 /** A reference solution with its impostors and alternatives. Their files go on top of the starter's. */
-export interface LanguageSolution {
-  solution: Files;
-  impostors: LoadedImpostor[];
-  alternatives: LoadedAlternative[];
-  stageSolutions: StageSolution[];
-}
+export type LanguageSolution = Pick<LoadedKata, 'solution' | 'impostors' | 'alternatives' | 'stageSolutions'>;
 
 /** Undefined if the kata has no solution in `language`. `tolerated` takes the mistakes in impostors and alternatives. */
 export async function languageSolution(

@@ -6,11 +6,9 @@ import { lockDataFolder, type DataFolder } from './data-folder.ts';
 import { listenOnLoopback, textReply, type LoopbackServer, type HttpReply } from './loopback-server.ts';
 import { RequestError } from './request-error.ts';
 import { RunSession } from './session.ts';
+import type { RunBundle } from '../../../shared/domain/kata/folder-schemas.ts';
 
-interface ExampleRequest {
-  to: string;
-  request: unknown;
-}
+type ExampleRequest = NonNullable<RunBundle['cluster']>['examples'][number];
 
 export interface ClusterRun extends Pick<ClusterOptions, 'launch' | 'job'> {
   examples: readonly ExampleRequest[];

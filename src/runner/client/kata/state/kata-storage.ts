@@ -8,7 +8,7 @@ import type { StorageProblem } from '../../../../shared/browser/storage/storage-
 import { openCode, saveOnLeaving, type CodeState } from '../../../../shared/browser/autosave/code.ts';
 import { readForeignPasses } from './results/language-passes.ts';
 import { readEarlierKatas, startingFiles, type EarlierKata } from './files/carried-code.ts';
-import type { FitToStarter } from './files/renamed-files.ts';
+import type { FitFiles } from '../../../../shared/browser/autosave/session.ts';
 
 /** A kata's stored code and results. */
 export interface KataStorage {
@@ -28,7 +28,7 @@ export interface KataStorage {
 export async function openKataStorage(
   data: PageData,
   channel: TabsChannel,
-  fit: FitToStarter,
+  fit: FitFiles,
 ): Promise<KataStorage> {
   const store = openStore();
   const { slug } = data.kata;

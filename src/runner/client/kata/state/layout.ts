@@ -2,6 +2,7 @@ import { computed, signal, type ReadonlySignal, type Signal } from '@preact/sign
 import { workId, type PageLanguage } from '../../../../shared/domain/kata/work-id.ts';
 import { jsonItem } from '../../../../shared/browser/storage/stored-item.ts';
 import { isBoolean, oneOf, persistedSignal, within } from '../../../../shared/ui/persisted-signal.ts';
+import type { GradeKind } from '../../../../grading/verdict/submission.ts';
 
 /** A narrow screen shows one pane at a time. */
 export const panes = ['brief', 'figure', 'code', 'results', 'terminal'] as const;
@@ -18,9 +19,6 @@ export const paneNames: Record<Pane, string> = {
 /** The panes that can be beside the code on a wide screen. */
 export const sides = ['brief', 'figure', 'results', 'terminal'] as const;
 export type Side = (typeof sides)[number];
-
-/** The results of the learner's own tests, or of the hidden tests. */
-export type ResultsView = 'run' | 'submit';
 
 export const shareRange = { min: 20, max: 70 };
 /**
@@ -39,7 +37,7 @@ export interface KataLayout {
   /** The tabs of the panes that this kata has. */
   tabs: readonly { id: Pane; text: string }[];
   sides: readonly Side[];
-  results: Signal<ResultsView>;
+  results: Signal<GradeKind>;
   /** Whether the results pane shows a report from a file instead. */
   isReportShown: Signal<boolean>;
   /** The folded groups of failures that the learner has opened since the last run, by `foldKey`. */
@@ -110,7 +108,7 @@ export function openLayout(
     side,
     tabs,
     sides: available(sides),
-    results: persistedSignal<ResultsView>(jsonItem('results', slug), 'run', oneOf('run', 'submit')),
+    results: persistedSignal<GradeKind>(jsonItem('results', slug), 'run', oneOf('run', 'submit')),
     isReportShown: signal(false),
     unfolded: signal([]),
     briefTarget: signal(),

@@ -1,13 +1,8 @@
 /** The messages between the kata's page, the frame that shows a program's pages, and such a page. */
-import type { HttpHeaders, HttpResponse } from '../../../../../shared/domain/http.ts';
+import type { HttpResponse, HttpRequest } from '../../../../../shared/domain/http.ts';
 
 /** A request that a program's page makes. `url` is absolute. */
-export interface PageRequest {
-  method: string;
-  url: string;
-  headers: HttpHeaders;
-  body: string;
-}
+export type PageRequest = Omit<HttpRequest, 'target'> & { url: string };
 
 /** Where the user was on a page: the scroll offset, and the index of the focused control or -1. */
 export interface PagePosition {

@@ -8,8 +8,8 @@ import type { KataStorage } from '../kata-storage.ts';
 import { readEarlierKatas, startingFiles, type Author, type EarlierKata } from './carried-code.ts';
 import type { Notices } from '../notices.ts';
 import type { Verdicts } from '../results/verdicts.ts';
-import type { FitToStarter } from './renamed-files.ts';
 import { changeCode } from './undo.ts';
+import type { FitFiles } from '../../../../../shared/browser/autosave/session.ts';
 
 /** Restores earlier code. The current code is snapshotted first, so that this can be undone. */
 export interface CodeHistory {
@@ -31,7 +31,7 @@ export function createHistory(
   data: PageData,
   { store, code: { autosave }, earlierKatas }: Pick<KataStorage, 'store' | 'code' | 'earlierKatas'>,
   notices: Notices,
-  fit: FitToStarter,
+  fit: FitFiles,
   verdicts: Verdicts,
 ): CodeHistory {
   const earlier = signal(earlierKatas);

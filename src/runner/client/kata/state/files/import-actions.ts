@@ -15,9 +15,9 @@ import { reportFoldKey } from '../../verdict/stages.ts';
 import { changeCode } from './undo.ts';
 import type { CodeState } from '../../../../../shared/browser/autosave/code.ts';
 import { loaderWithNotice, type Notice, type Notices } from '../notices.ts';
-import type { FitToStarter } from './renamed-files.ts';
 import { followRenames } from '../../../../../grading/renames/follow-renames.ts';
 import { requiredFiles } from '../../../../../grading/renames/carry-forward.ts';
+import type { FitFiles } from '../../../../../shared/browser/autosave/session.ts';
 
 /** Brings local work into the page. The outcome is shown as a notice. */
 export interface ImportActions {
@@ -34,7 +34,7 @@ interface ImportActionsOptions {
   code: CodeState;
   layout: KataLayout;
   notices: Notices;
-  fit: FitToStarter;
+  fit: FitFiles;
   /** Resolves to a summary for the learner. */
   importExport(file: File): Promise<string | undefined>;
 }

@@ -17,15 +17,15 @@ import type { PageData } from '../../page-data.ts';
 import type { Notices } from '../notices.ts';
 import { changeCode } from './undo.ts';
 
-/** Fits stored or imported work to the kata's current files, and tells the learner what has moved or been corrected. */
-export type FitToStarter = FitFiles;
-
-/** `getAutosave` is called only when the learner accepts an offer, so it need not work yet. */
+/**
+ * Fits stored or imported work to the kata's current files, and tells the learner what has moved or been corrected.
+ * `getAutosave` is called only when the learner accepts an offer, so it need not work yet.
+ */
 export function createFitToStarter(
   data: Pick<PageData, 'kata' | 'starter' | 'samples' | 'starterHistory' | 'earlierParts'>,
   notices: Notices,
   getAutosave: () => Autosave,
-): FitToStarter {
+): FitFiles {
   const { kata, starterHistory, earlierParts = [] } = data;
   const current = filesWithoutBom({ ...data.starter, ...data.samples });
   const samples = Object.keys(current).filter((path) => path in data.samples || isTestFile(path));
