@@ -6,16 +6,10 @@ import { pageLanguage } from './page-language.ts';
 import { followFontSize } from './settings/follow-settings.ts';
 
 /** A read-only diff of two texts: side by side, or inline where there is no room. */
-export interface DiffEditor {
-  show(before: string, after: string): void;
-  dispose(): void;
-}
+export type DiffEditor = Awaited<ReturnType<typeof createDiffEditor>>;
 
 /** Fills `host` with a diff editor. Rejects if Monaco cannot be loaded. */
-export async function createDiffEditor(
-  host: HTMLElement,
-  names: { before: string; after: string },
-): Promise<DiffEditor> {
+export async function createDiffEditor(host: HTMLElement, names: { before: string; after: string }) {
   const monaco = await loadMonaco();
   const container = appendContainer(host);
   container.style.height = '100%';
@@ -46,12 +40,12 @@ export async function createDiffEditor(
     models?.modified.dispose();
   };
   return {
-    show(before, after) {
+    show(before: string, after: string): void {
       disposeModels();
       const toModel = (text: string): editor.ITextModel => monaco.editor.createModel(text, pageLanguage());
       instance.setModel({ original: toModel(before), modified: toModel(after) });
     },
-    dispose() {
+    dispose(): void {
       stopFontSize();
       disposeModels();
       instance.dispose();

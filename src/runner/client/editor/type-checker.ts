@@ -14,20 +14,7 @@ interface Globals {
 }
 
 /** Controls the diagnostics of all editors on the page. */
-export interface TypeChecker {
-  /** Checks every file again. On its own, Monaco checks only the file that changed, not those that import it. */
-  recheck(): void;
-  /** Marks one file's errors. Unlike `recheck`, it does not clear every mark first, which would flicker. */
-  checkFile(model: editor.ITextModel, signal: AbortSignal): Promise<void>;
-  /** Adds a file that code can import, and that no editor shows. */
-  addFile(uri: string, text: string): IDisposable;
-  /** Syntax errors are always shown. */
-  showTypeErrors(isOn: boolean): void;
-  /** An implicit `any` is never an error. This also accepts the other things that only an annotation would fix. */
-  allowPlainJavaScript(): void;
-  /** Replaces a Worker's globals. Call it before the first editor is created, or the compiler restarts. */
-  setGlobals(globals: Globals): void;
-}
+export type TypeChecker = ReturnType<typeof createTypeChecker>;
 
 /** Monaco can ignore errors only by their code, so this rewrites the marks that it has just set. */
 function relaxErrors(resource: Uri): void {
@@ -56,7 +43,7 @@ function flattenMessage(message: Diagnostic['messageText'], indent = ''): string
 }
 
 /** Monaco's setters for options restart the compiler's Worker, which takes seconds, so this avoids them. */
-export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChecker {
+export function createTypeChecker(defaults: typeof typescriptDefaults) {
   defaults.getDiagnosticsOptions().diagnosticCodesToIgnore = missingAnnotationCodes;
   let checks = 0;
   let relaxing: IDisposable | undefined;
@@ -66,8 +53,10 @@ export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChec
     defaults.addExtraLib(`// ${checks}`, 'file:///recheck.d.ts');
   };
   return {
+    /** Checks every file again. On its own, Monaco checks only the file that changed, not those that import it. */
     recheck,
-    async checkFile(model, signal) {
+    /** Marks one file's errors. Unlike `recheck`, it does not clear every mark first, which would flicker. */
+    async checkFile(model: editor.ITextModel, signal: AbortSignal): Promise<void> {
       if (defaults.getDiagnosticsOptions().noSemanticValidation) return;
       const getWorker = await getTypeScriptWorker();
       const worker = await getWorker(model.uri);
@@ -87,18 +76,22 @@ export function createTypeChecker(defaults: typeof typescriptDefaults): TypeChec
       }));
       editor.setModelMarkers(model, 'typescript', markers);
     },
-    addFile: (uri, text) => defaults.addExtraLib(text, uri),
-    showTypeErrors(isOn) {
+    /** Adds a file that code can import, and that no editor shows. */
+    addFile: (uri: string, text: string): IDisposable => defaults.addExtraLib(text, uri),
+    /** Syntax errors are always shown. */
+    showTypeErrors(isOn: boolean): void {
       const options = defaults.getDiagnosticsOptions();
       if (!options.noSemanticValidation === isOn) return;
       options.noSemanticValidation = !isOn;
       options.noSuggestionDiagnostics = !isOn;
       recheck();
     },
-    allowPlainJavaScript() {
+    /** An implicit `any` is never an error. This also accepts the other things that only an annotation would fix. */
+    allowPlainJavaScript(): void {
       relaxing ??= editor.onDidChangeMarkers((resources) => resources.forEach(relaxErrors));
     },
-    setGlobals({ lib, declarations }) {
+    /** Replaces a Worker's globals. Call it before the first editor is created, or the compiler restarts. */
+    setGlobals({ lib, declarations }: Globals): void {
       if (defaults.getCompilerOptions()['lib'] === lib) return;
       configureCompiler(defaults, lib);
       defaults.addExtraLib(declarations, 'file:///globals.d.ts');

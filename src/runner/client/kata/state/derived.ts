@@ -1,59 +1,28 @@
-import { computed, signal, type ReadonlySignal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { passesOf } from '../../../../shared/domain/kata/core-tests.ts';
 import type { Stage } from '../../../../shared/domain/kata/kata.ts';
 import { dueStageOf } from '../../../../shared/domain/kata/sample-stage.ts';
 import { isDirty, type AutosaveSession } from '../../../../shared/browser/autosave/session.ts';
 import { isSuperseded } from '../../../../shared/browser/loading/publication.ts';
-import type { StorageProblem } from '../../../../shared/browser/storage/storage-problem.ts';
 import { sameFiles, type ResultsRecord } from '../../../../shared/browser/storage/records.ts';
 import { fingerprint } from '../../../../shared/domain/fingerprint.ts';
-import { corePasses, kataProgress, type KataProgress } from '../../../../shared/browser/storage/passes.ts';
-import { partsProgress, type PartsProgress } from '../../../../grading/verdict/format.ts';
+import { corePasses, kataProgress } from '../../../../shared/browser/storage/passes.ts';
+import { partsProgress } from '../../../../grading/verdict/format.ts';
 import type { PageData } from '../page-data.ts';
-import { advanceOf, regressionOf, stageIds, type Advance, type Submitted } from '../verdict/stages.ts';
+import { advanceOf, regressionOf, stageIds } from '../verdict/stages.ts';
 import { gradedFiles, type GradeKind } from '../../../../grading/verdict/submission.ts';
 import type { KataStorage } from './kata-storage.ts';
 import type { Verdicts } from './results/verdicts.ts';
 import { describePoints } from '../verdict/grader.ts';
 
 /** Separate computed signals, so that a keystroke re-renders only what it changes. */
-export interface DerivedState {
-  progress: ReadonlySignal<KataProgress>;
-  /** The first stage whose core has not passed. Undefined once the kata is solved. */
-  currentStage: ReadonlySignal<Stage | undefined>;
-  /** The number of the last stage that the code can be expected to do: see `dueStageOf`. */
-  dueStage: ReadonlySignal<number>;
-  /** A stage that has passed before, and failed in the last Submit. */
-  regressedStage: ReadonlySignal<Stage | undefined>;
-  /** A running or stopped Submit, once it has passed a new stage. */
-  earlyPass: ReadonlySignal<Submitted | undefined>;
-  /** That, or else the last complete Submit. */
-  submit: ReadonlySignal<Submitted | undefined>;
-  advance: ReadonlySignal<Advance | undefined>;
-  /** How far the last Submit got in the current stage's parts. */
-  parts: ReadonlySignal<PartsProgress | undefined>;
-  /** The ID of the stage that the last Submit has unlocked, or in which it has passed a new part. */
-  upNext: ReadonlySignal<string | undefined>;
-  /** Call it before a Submit, whose parts are then compared with those that pass now. */
-  rememberParts(): void;
-  /** An assignment's points, in words. */
-  points: ReadonlySignal<string | undefined>;
-  paths: ReadonlySignal<readonly string[]>;
-  saveState: ReadonlySignal<string>;
-  storageProblem: ReadonlySignal<StorageProblem | undefined>;
-  /** True if the code was written for another version of the kata. */
-  newVersion: ReadonlySignal<boolean>;
-  /** For each kind of verdict, why it is out of date. Undefined while it is current. */
-  stale: Record<GradeKind, ReadonlySignal<string | undefined>>;
-  /** Whether the results of a kind are about other code: those of a running or stopped run, or else the last verdict. */
-  isOutdated(kind: GradeKind): boolean;
-}
+export type DerivedState = ReturnType<typeof derive>;
 
 export function derive(
   { kata, hasEdgeTests, rubric, testsId }: PageData,
   { code: { session }, storageProblem }: KataStorage,
   { results, unfinished }: Verdicts,
-): DerivedState {
+) {
   const names = computed(() => Object.keys(session.value.files).join('\n'));
   const staleness = (kind: GradeKind) =>
     computed(() => {
@@ -89,26 +58,38 @@ export function derive(
   const partsBefore = signal(Infinity);
   const hasNewPart = (): boolean => (parts.value?.passed ?? 0) > partsBefore.value;
   return {
+    /** The first stage whose core has not passed. Undefined once the kata is solved. */
     currentStage,
+    /** A running or stopped Submit, once it has passed a new stage. */
     earlyPass,
+    /** That, or else the last complete Submit. */
     submit,
     advance,
+    /** How far the last Submit got in the current stage's parts. */
     parts,
+    /** The ID of the stage that the last Submit has unlocked, or in which it has passed a new part. */
     upNext: computed(() => (hasNewPart() ? currentStage.value : advance.value?.next)?.id),
-    rememberParts() {
+    /** Call it before a Submit, whose parts are then compared with those that pass now. */
+    rememberParts(): void {
       // A syntax error says nothing about the parts.
       if (!results.value.submit?.report.death) partsBefore.value = parts.value?.passed ?? 0;
     },
     progress: computed(() => kataProgress(stageIds(kata), results.value, hasEdgeTests)),
+    /** The number of the last stage that the code can be expected to do: see `dueStageOf`. */
     dueStage: computed(() => dueStageAfter(kata.stages, results.value, outdated.submit.value, advance.value)),
+    /** A stage that has passed before, and failed in the last Submit. */
     regressedStage: computed(() => regressionOf(kata.stages, results.value)),
+    /** An assignment's points, in words. */
     points: computed(() => describePoints({ rubric, testsId }, results.value.submit)),
     paths: computed(() => names.value.split('\n')),
     saveState: computed(() => (storageProblem.value ? 'Not saved' : saveStateOf(session.value))),
     storageProblem: computed(() => session.value.storageProblem ?? storageProblem.value),
+    /** True if the code was written for another version of the kata. */
     newVersion: computed(() => session.value.kataVersion !== kata.version),
+    /** For each kind of verdict, why it is out of date. Undefined while it is current. */
     stale,
-    isOutdated: (kind) => outdated[kind].value,
+    /** Whether the results of a kind are about other code: those of a running or stopped run, or else the last verdict. */
+    isOutdated: (kind: GradeKind): boolean => outdated[kind].value,
   };
 }
 

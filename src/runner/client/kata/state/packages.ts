@@ -6,18 +6,11 @@ import type { JobScripts, Runtime } from '../../../../grading/core/runtime.ts';
 import type { ServerRuntime } from '../../../../grading/core/serve-protocol.ts';
 import { workerRuntime } from '../../../../grading/runtimes/site.ts';
 
-/** The npm packages of a kata's page. A failed download rejects with a message for the learner, and is not cached. */
-export interface KataPackages {
-  /** Downloads their script, once. */
-  load: () => Promise<JobScripts>;
-  /** The Worker, which then adds the script to each job. */
-  loadWorker: () => Promise<Runtime>;
-  /** Makes a runtime give the script to each server. */
-  addTo: (runtime: ServerRuntime) => ServerRuntime;
-}
-
-/** `url` is the script's URL. */
-export function openPackages(url: string): KataPackages {
+/**
+ * The npm packages of a kata's page, whose script is at `url`. A failed download rejects with a message for the learner,
+ * and is not cached.
+ */
+export function openPackages(url: string) {
   const load = once(async (): Promise<JobScripts> => {
     const file = await fetchFile(url).catch((cause: Error) => {
       if (cause instanceof FetchError && cause.isGone) showReloadBanner();
@@ -27,10 +20,13 @@ export function openPackages(url: string): KataPackages {
     return { packages: await file.text() };
   });
   return {
+    /** Downloads their script, once. */
     load,
     // Waiting here keeps the download out of a run's time limits.
-    loadWorker: () => load().then(() => withScripts(workerRuntime(), load)),
-    addTo: (runtime) => ({
+    /** The Worker, which then adds the script to each job. */
+    loadWorker: (): Promise<Runtime> => load().then(() => withScripts(workerRuntime(), load)),
+    /** Makes a runtime give the script to each server. */
+    addTo: (runtime: ServerRuntime): ServerRuntime => ({
       ...runtime,
       prepareServer: async (options) => ({ ...options, scripts: await load() }),
     }),

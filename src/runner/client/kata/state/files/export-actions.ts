@@ -6,18 +6,9 @@ import type { Verdicts } from '../results/verdicts.ts';
 import type { KataStorage } from '../kata-storage.ts';
 
 /** Export and import on a kata's page. */
-export interface ExportActions {
-  /** Saves unsaved edits, then downloads an export. */
-  exportAll(): Promise<void>;
-  /** Imports an export and resolves to a summary, unless the importer failed to load. Rejects with what is wrong. */
-  importAll(file: File): Promise<string | undefined>;
-}
+export type ExportActions = ReturnType<typeof createExportActions>;
 
-export function createExportActions(
-  { store, code }: KataStorage,
-  verdicts: Verdicts,
-  notices: Notices,
-): ExportActions {
+export function createExportActions({ store, code }: KataStorage, verdicts: Verdicts, notices: Notices) {
   const loadExport = loaderWithNotice(
     notices,
     'The export',
@@ -30,7 +21,8 @@ export function createExportActions(
     ]),
   );
   return {
-    async exportAll() {
+    /** Saves unsaved edits, then downloads an export. */
+    async exportAll(): Promise<void> {
       const module = await loadExport();
       if (!module) return;
       await code.autosave.flush();
@@ -38,7 +30,8 @@ export function createExportActions(
       const onPage = { ...unsavedWork(), results: [verdicts.storedResults.value] };
       downloadFile(await module.exportAll({ store, local: availableLocalStorage() }, now, onPage), now);
     },
-    async importAll(file) {
+    /** Imports an export and resolves to a summary, unless the importer failed to load. Rejects with what is wrong. */
+    async importAll(file: File): Promise<string | undefined> {
       const module = await loadImport();
       if (!module) return undefined;
       const [{ importAll }, { readExportFile }] = module;

@@ -9,14 +9,7 @@ import type { CodeState } from '../../../../../shared/browser/autosave/code.ts';
 import { requiredFiles } from '../../../../../grading/renames/carry-forward.ts';
 
 /** Adds, renames and deletes the learner's files. */
-export interface FileActions {
-  /** The hidden tests import a required file, so it cannot be renamed or deleted. */
-  isRequired(path: string): boolean;
-  /** `add` and `rename` return an error message, or undefined on success. */
-  add(name: string): string | undefined;
-  rename(path: string, name: string): string | undefined;
-  remove(path: string): Promise<void>;
-}
+export type FileActions = ReturnType<typeof createFileActions>;
 
 const emptyTest = "import { expect, it } from 'vitest';\n\n";
 
@@ -25,13 +18,15 @@ export function createFileActions(
   { autosave }: CodeState,
   activeFile: Signal<string>,
   notices: Notices,
-): FileActions {
+) {
   const language = languageOf({ python });
   const required = requiredFiles(starter, earlierParts);
   const paths = (): string[] => Object.keys(autosave.session.files);
   return {
-    isRequired: (path) => path in required,
-    add(input) {
+    /** The hidden tests import a required file, so it cannot be renamed or deleted. */
+    isRequired: (path: string): boolean => path in required,
+    /** `add` and `rename` return an error message, or undefined on success. */
+    add(input: string): string | undefined {
       const name = withExtension(input, language);
       const reason = validateFileName(name, paths(), language);
       if (reason) return reason;
@@ -41,7 +36,7 @@ export function createFileActions(
       activeFile.value = name;
       return undefined;
     },
-    rename(path, input) {
+    rename(path: string, input: string): string | undefined {
       const name = withExtension(input, language);
       if (name === path) return undefined;
       const others = paths().filter((other) => other !== path);
@@ -55,7 +50,7 @@ export function createFileActions(
       });
       return undefined;
     },
-    async remove(path) {
+    async remove(path: string): Promise<void> {
       const files = filterFiles(autosave.session.files, (each) => each !== path);
       const onUndo = () => (activeFile.value = path);
       await changeCode(autosave, notices, { files, reason: 'delete', done: `Deleted ${path}.`, onUndo });

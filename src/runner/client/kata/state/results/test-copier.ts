@@ -14,15 +14,7 @@ import type { CodeState } from '../../../../../shared/browser/autosave/code.ts';
 import { createLimiter } from '../../../../../shared/domain/concurrency.ts';
 
 /** Turns failed hidden tests into tests of the learner's own. */
-export interface TestCopier {
-  /**
-   * Resolves to undefined if `signal` was aborted first. Rejects if the hidden suites or the solution, which checks the
-   * copy, cannot be fetched.
-   */
-  copy(test: CopyRequest['test'], signal: AbortSignal): Promise<CopiedTest | NoCopy | undefined>;
-  /** Adds a test file under a new name, and returns that name. */
-  add(source: string): string;
-}
+export type TestCopier = ReturnType<typeof createTestCopier>;
 
 const noSimulator: NoCopy = { kind: 'none', reason: 'pytest cannot run the simulated cluster' };
 
@@ -31,7 +23,7 @@ export function createTestCopier(
   { autosave }: CodeState,
   hiddenSuites: () => Promise<StageSuite[]>,
   loadRuntime: () => Runtime | Promise<Runtime>,
-): TestCopier {
+) {
   const isPython = data.python !== undefined;
   const loadSolution = once(async () => {
     if (!data.solution) return undefined;
@@ -42,7 +34,11 @@ export function createTestCopier(
   // The learner can open many failures at once.
   const limit = createLimiter(1);
   return {
-    copy: (test, signal) =>
+    /**
+     * Resolves to undefined if `signal` was aborted first. Rejects if the hidden suites or the solution, which checks the
+     * copy, cannot be fetched.
+     */
+    copy: (test: CopyRequest['test'], signal: AbortSignal): Promise<CopiedTest | NoCopy | undefined> =>
       limit(async () => {
         if (signal.aborted) return undefined;
         if (isPython && data.kata.program) return noSimulator;
@@ -51,7 +47,8 @@ export function createTestCopier(
         const runtime = await loadRuntime();
         return copyAsTest({ ...request, isPython }, runtime, signal);
       }),
-    add(source) {
+    /** Adds a test file under a new name, and returns that name. */
+    add(source: string): string {
       const { files, kataVersion } = autosave.session;
       const taken = new Set(Object.keys(files).map((path) => path.toLowerCase()));
       let name = copyFileName(1, isPython);
