@@ -23,11 +23,14 @@ interface KataLocals {
 }
 
 /** Makes the kata, and an assignment's rubric, available to the components in its brief and hints. */
-export function providePageKata(locals: object, kata: Kata, withheldHints: readonly boolean[] = [], rubric?: Rubric): void {
+export function providePageKata(
+  locals: object,
+  kata: Kata,
+  withheldHints: readonly boolean[] = [],
+  rubric?: Rubric,
+): void {
   Object.assign(locals satisfies KataLocals, { kata, rubric, hints: [], withheldHints: [...withheldHints] });
 }
-
-
 
 export const pageRubric = (locals: object): Rubric | undefined => (locals as KataLocals).rubric;
 
