@@ -66,7 +66,7 @@ export const openEdgeTests = ({ state, tests }: StageReport): TestReport[] =>
 export const isMet = ({ tests }: TestGroup<TestReport>): boolean => passedIn(tests) === tests.length;
 
 /** How far a stage with `features` has got. */
-export interface PartsProgress {
+interface PartsProgress {
   /** The titles of all parts. The first `passed` of them pass, and the next one fails. */
   titles: string[];
   passed: number;

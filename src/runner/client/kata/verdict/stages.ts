@@ -52,13 +52,13 @@ export function stageRows(stages: readonly Stage[], passed: readonly string[], r
 }
 
 /** The last stage that the latest submission passed for the first time, and the stage that this unlocked. */
-export interface Advance {
+interface Advance {
   passed: Stage;
   next: Stage;
 }
 
 /** A Submit's results, which may be incomplete. */
-export type Submitted = Pick<KataVerdict, 'report' | 'at'>;
+type Submitted = Pick<KataVerdict, 'report' | 'at'>;
 
 /** Undefined if the latest submission unlocked no stage. */
 export function advanceOf(
