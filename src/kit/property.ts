@@ -8,7 +8,6 @@ import fastCheck, {
 } from 'fast-check';
 import { plural } from '../shared/domain/format.ts';
 import { chosenSeed } from './chosen-seed.ts';
-import { runLabel } from './stories/run-label.ts';
 import { printWhole } from './stories/print.ts';
 import { StoryLog } from './stories/story-log.ts';
 import { failOnUnhandledRejection } from './promises.ts';
@@ -55,7 +54,7 @@ const resultHeader = (
   { seed, numRuns, numShrinks }: Pick<RunDetails<unknown>, 'seed' | 'numRuns' | 'numShrinks'>,
   runs: number,
 ) =>
-  `(The smallest failing case: seed ${seed}, ${runLabel(numRuns, runs)}, shrunk ${plural(numShrinks, 'time')}.)`;
+  `(The smallest failing case: seed ${seed}, run ${numRuns} of ${runs}, shrunk ${plural(numShrinks, 'time')}.)`;
 
 const interimHeader = (seed: number) =>
   `(The smallest failing case found so far: seed ${seed}. Shrinking has not finished.)`;
@@ -99,7 +98,7 @@ export const property =
         // This error makes fast-check stop and report the smallest failing case so far.
         if (last && attemptsLeft-- === 0) throw new PreconditionFailure(true);
         const log = new StoryLog();
-        testCase.current = { story: log };
+        testCase.current = { story: log, traceLines: new Map() };
         caseChangeHook.onChange?.();
         try {
           await run(() => body(value, createStory(log)));

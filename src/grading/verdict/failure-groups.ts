@@ -1,7 +1,7 @@
 import type { Stage } from '../../shared/domain/kata/kata.ts';
 import { featuresOf } from '../../shared/domain/kata/test-groups.ts';
 import type { Failure, TestReport } from '../../shared/domain/report.ts';
-import { isEffect, isEvent, storyOf } from '../../kit/stories/story-lines.ts';
+import { isEvent, stepsOf, storyOf } from '../../kit/stories/story-lines.ts';
 import { groupBy } from '../../shared/domain/group-by.ts';
 
 /** Failed tests that appear to share a cause. */
@@ -42,8 +42,7 @@ export function rootCausesFirst(tests: readonly TestReport[]): TestReport[] {
  */
 function readingCost({ outcome, failures: [failure] }: TestReport): number {
   if (!failure) return Infinity;
-  const steps = storyOf(failure).filter((line) => !isEffect(line));
-  const simulationCost = isSimulated(failure) ? 40 + steps.length : 0;
+  const simulationCost = isSimulated(failure) ? 40 + stepsOf(failure).length : 0;
   return simulationCost + (isFromSearch(failure) ? 20 : 0) + (outcome === 'failed' ? 0 : 20);
 }
 
@@ -53,8 +52,8 @@ function readingCost({ outcome, failures: [failure] }: TestReport): number {
  */
 function signatureOf({ failures: [failure] }: TestReport): string {
   if (!failure) return '';
-  const { kind, message, location, story = [] } = failure;
-  const lastMethod = story.flatMap((step) => /^\s*\w+\.(\w+)/.exec(step)?.[1] ?? []).at(-1);
+  const { kind, message, location } = failure;
+  const methods = stepsOf(failure).flatMap(({ text }) => /^\s*\w+\.(\w+)/.exec(text)?.[1] ?? []);
   // Cut short, because the patterns are quadratic and a report from a file can have thousands of long messages.
   const normalized = message
     .slice(0, 500)
@@ -63,7 +62,7 @@ function signatureOf({ failures: [failure] }: TestReport): string {
     .replace(/`\[.*?\]`/g, '[]')
     .replace(/\(.*?\)`/g, '()')
     .replace(/ of (?:the \w+ item|item 0)/g, '');
-  return `${kind} ${normalized} ${location?.line ?? lastMethod ?? ''}`;
+  return `${kind} ${normalized} ${location?.line ?? methods.at(-1) ?? ''}`;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatTrace, formattedEventIndices, printShort } from './format-trace.ts';
+import { formatTrace, formattedEventIndices, printShort, traceLines } from './format-trace.ts';
 import type { Trace } from './trace.ts';
 
 it('leaves out the state of a node that is only ever observed as null', () => {
@@ -30,6 +30,31 @@ it('names a change in a long list by its index', () => {
     ],
   };
   expect(formatTrace(trace).at(-1)).toBe("1 ms  n1 changes: owners[25] 'g1' → 'g2', serving [1] → [2]");
+});
+
+it('gives each line the kind, time and role of its event, whatever the node is called', () => {
+  const node = 'node one';
+  const trace: Trace = {
+    schedule: { seed: 1, nodes: [node], until: 9 },
+    events: [
+      { at: 0, node, kind: 'state', state: { term: 0 } },
+      { at: 1, node, kind: 'request', number: 0, request: 'put' },
+      { at: 1, node, kind: 'send', to: node, message: 'append' },
+      { at: 2, node, kind: 'deliver', cause: 2 },
+      { at: 2, node, kind: 'state', state: { term: 1 } },
+      { at: 3, node, kind: 'reply', number: 0, result: 'ok' },
+      { at: 4, node, kind: 'throw', error: 'TypeError: no log' },
+    ],
+  };
+  expect(traceLines(trace).map(({ at, kind, role }) => [at, kind, role])).toEqual([
+    [0, 'event', 'routine'],
+    [1, 'delivery', 'client'],
+    [1, 'event', 'routine'],
+    [2, 'delivery', 'routine'],
+    [2, 'event', 'change'],
+    [3, 'event', 'client'],
+    [4, 'event', 'change'],
+  ]);
 });
 
 it('shortens the nested values of a long message, and keeps its own fields', () => {

@@ -1,5 +1,7 @@
 import { plural } from '../../shared/domain/format.ts';
 import { printWithin } from '../stories/print.ts';
+import { traceLineKey, type StoryLine } from '../stories/story-lines.ts';
+import { testCase } from '../stories/test-case.ts';
 import { describeFault } from './fault.ts';
 import { samePlain, type PlainData } from './plain.ts';
 import { sendEventOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
@@ -67,6 +69,14 @@ class EventFormatter {
   constructor(trace: Trace, print: Print) {
     this.#trace = trace;
     this.#print = print;
+  }
+
+  /** Call it before `format`, which replaces the node's last state. */
+  roleOf(event: TraceEvent): StoryLine['role'] {
+    if (event.kind === 'request' || event.kind === 'reply') return 'client';
+    if (event.kind === 'crash' || event.kind === 'throw') return 'change';
+    if (event.kind !== 'state') return 'routine';
+    return isFields(this.#states.get(event.node)) && isFields(event.state) ? 'change' : 'routine';
   }
 
   format(event: TraceEvent): string {
@@ -159,13 +169,19 @@ export const formattedEventIndices = ({ events }: Trace): number[] => {
 };
 
 /** Formats a trace as one timestamped line per event. It omits the setting and clearing of timers. */
-export const formatTrace = (trace: Trace): string[] => formatTraceWith(printShort, trace);
+export const formatTrace = (trace: Trace): string[] => traceLines(trace).map(({ text }) => text);
 
-/** `formatTrace` with another way to print values. */
-export const formatTraceWith = (print: Print, trace: Trace): string[] => {
+/** The lines of `formatTrace`, with their kinds. A running story remembers them, for `say`. */
+export const traceLines = (trace: Trace, print: Print = printShort): StoryLine[] => {
   const formatter = new EventFormatter(trace, print);
   const width = String(trace.schedule.until).length;
-  return formattedEventIndices(trace)
-    .map((index) => trace.events[index] as TraceEvent)
-    .map((event) => `${String(event.at).padStart(width)} ms  ${formatter.format(event)}`);
+  return formattedEventIndices(trace).map((index) => {
+    const event = trace.events[index] as TraceEvent;
+    const kind = event.kind === 'deliver' || event.kind === 'request' ? 'delivery' : 'event';
+    const role = formatter.roleOf(event);
+    const text = `${String(event.at).padStart(width)} ms  ${formatter.format(event)}`;
+    const line: StoryLine = { text, kind, at: event.at, role };
+    testCase.current.traceLines?.set(traceLineKey(text), line);
+    return line;
+  });
 };

@@ -1,11 +1,14 @@
 /** A story's lines with their kinds. Errors and reports have the texts in one list, and the kinds in another. */
 import { storyLineKinds, type StoryLineKind } from '../../shared/domain/story-line-kinds.ts';
-import { isDeliveryLine, isTraceLine } from '../sim/key-lines.ts';
 
 /** Its text is mutable, because a call is logged when it starts and its result when it ends. */
 export interface StoryLine {
   text: string;
   readonly kind: StoryLineKind;
+  /** In ms of virtual time. Like `role`, it only serves to shorten a story, and is not reported. */
+  readonly at?: number | undefined;
+  /** For an event: a node's state `change`, crash or exception, a `client`'s request or its response, or any other. */
+  readonly role?: 'change' | 'client' | 'routine' | undefined;
 }
 
 /** Whether a line says what the code under test did, or stands for such lines. */
@@ -15,12 +18,18 @@ export const isGap = ({ kind }: StoryLine): boolean => kind === 'gap' || kind ==
 
 export const isEvent = ({ kind }: StoryLine): boolean => kind === 'event' || kind === 'delivery';
 
-/** A suite says a line as plain text, so its layout gives its kind. */
-export function kindOfText(text: string): StoryLineKind {
-  if (isTraceLine(text)) return isDeliveryLine(text) ? 'delivery' : 'event';
-  if (text.startsWith(' ')) return 'nested';
-  return /^[(…]/.test(text) ? 'note' : 'step';
+/** For text that comes without a kind: a line that a suite's author wrote, or one that was stored before 2.0.0. */
+export function lineOfText(text: string): StoryLine {
+  const time = /^ *(?:at )?(\d+) ms[ :]/.exec(text)?.[1];
+  const at = time === undefined ? undefined : Number(time);
+  const event = /^ *\d+ ms {2}(\S+ receives )?/.exec(text);
+  if (event) return { text, kind: event[1] ? 'delivery' : 'event', at, role: 'routine' };
+  if (text.startsWith(' ')) return { text, kind: 'nested', at };
+  return { text, kind: /^[(…]/.test(text) ? 'note' : 'step', at };
 }
+
+/** Identifies a line of `formatTrace`, also after a suite has trimmed it or cut off a clause. */
+export const traceLineKey = (text: string): string => text.trim().split(',', 1).join();
 
 /** The lines of an error or a report. Stories that were stored before 2.0.0 have no kinds, and mark a gap with `…`. */
 export function storyLines(texts: unknown, knownKinds: unknown): StoryLine[] {
@@ -30,12 +39,16 @@ export function storyLines(texts: unknown, knownKinds: unknown): StoryLine[] {
     if (typeof text !== 'string') return [];
     const kind = storyLineKinds.find((each) => each === known[index]);
     if (kind) return [{ text, kind }];
-    return [{ text, kind: text.trimStart().startsWith('…') ? 'gap' : kindOfText(text) }];
+    return [{ text, kind: text.trimStart().startsWith('…') ? 'gap' : lineOfText(text).kind }];
   });
 }
 
 export const storyOf = (from: { story?: unknown; storyKinds?: unknown }): StoryLine[] =>
   storyLines(from.story, from.storyKinds);
+
+/** A story without what the code under test did between its steps. */
+export const stepsOf = (from: Parameters<typeof storyOf>[0]): StoryLine[] =>
+  storyOf(from).filter((line) => !isEffect(line));
 
 type FullStory = {
   fullStory?: string[] | undefined;

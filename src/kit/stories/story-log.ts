@@ -1,7 +1,7 @@
 import { plural } from '../../shared/domain/format.ts';
 import { isKeyLine, keyLinesOf, withoutRepeats } from '../sim/key-lines.ts';
 import { EffectLog, type Effect, type EffectKind } from './story-effects.ts';
-import { isGap, kindOfText, type StoryLine } from './story-lines.ts';
+import { isGap, type StoryLine } from './story-lines.ts';
 
 /** How many lines to keep from the start and from the end of a long story. */
 export interface StorySize {
@@ -41,12 +41,13 @@ export class StoryLog {
     this.#size = size;
   }
 
-  add(text: string, kind: StoryLine['kind'] = kindOfText(text)): StoryLine {
+  add(line: StoryLine): StoryLine {
     const depth = this.#depth;
     const indent = '  '.repeat(Math.min(depth, MAX_INDENT));
     const entry: Entry = {
-      text: indent + text,
-      kind: depth > 0 ? 'nested' : kind,
+      ...line,
+      text: indent + line.text,
+      kind: depth > 0 ? 'nested' : line.kind,
       depth,
       position: this.#count++,
     };
@@ -54,7 +55,7 @@ export class StoryLog {
     else this.#recent.push(entry);
     if (this.#recent.length > 2 * MAX_FULL_LINES + this.#size.last) {
       const forgotten = this.#recent.splice(0, MAX_FULL_LINES);
-      this.#older.push(...forgotten.filter((line) => isKeyLine(line.text)));
+      this.#older.push(...forgotten.filter(isKeyLine));
     }
     return entry;
   }

@@ -1,6 +1,18 @@
 import { expect, it } from 'vitest';
+import { formatTrace } from '../sim/format-trace.ts';
+import type { TraceEvent } from '../sim/trace.ts';
 import type { StorySize } from './story-log.ts';
 import { story, type Story } from './story.ts';
+
+/** Says the events as a suite does: only their text. */
+function sayEvents(s: Story, events: TraceEvent[]): void {
+  const trace = { schedule: { seed: 1, nodes: ['n1', 'n2'], until: 100 }, events };
+  for (const line of formatTrace(trace)) s.say(line.trimStart());
+}
+
+const times = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, i) => from + i);
+const crash = (at: number): TraceEvent => ({ at, node: 'n1', kind: 'crash', lost: 0 });
+const sync = (at: number): TraceEvent => ({ at, node: 'n1', kind: 'sync' });
 
 class Counter {
   #count = 0;
@@ -152,11 +164,14 @@ it('truncates a long story to the requested size', async () => {
   expect(lines).toEqual(['line 1', '… 6 more steps …', 'line 8', 'line 9']);
 });
 
-it('keeps the state changes in the middle of a long story, and the call that encloses its end', async () => {
+it('keeps the crashes in the middle of a long story, and the call that encloses its end', async () => {
   const { story: lines } = await failing(
     (s) => {
       s.say('n1, n2');
-      for (let at = 0; at < 30; at++) s.say(`${at} ms  n1 ${at % 10 === 7 ? 'changes: term' : 'sends n2 1'}`);
+      sayEvents(
+        s,
+        times(0, 30).map((at) => (at % 10 === 7 ? crash(at) : sync(at))),
+      );
       const [onEvict] = s.spy('onEvict');
       const cache = s.watch('cache', { clear: () => [1, 2, 3, 4].forEach(() => void onEvict()) });
       cache.clear();
@@ -167,11 +182,11 @@ it('keeps the state changes in the middle of a long story, and the call that enc
   expect(lines).toEqual([
     'n1, n2',
     '… 7 more steps …',
-    '7 ms  n1 changes: term',
+    '7 ms  n1 crashes',
     '… 9 more steps …',
-    '17 ms  n1 changes: term',
+    '17 ms  n1 crashes',
     '… 9 more steps …',
-    '27 ms  n1 changes: term',
+    '27 ms  n1 crashes',
     '… 2 more steps …',
     'cache.clear()',
     '… 2 more steps …',
@@ -183,25 +198,24 @@ it('keeps the state changes in the middle of a long story, and the call that enc
 it('keeps only the latest key lines, and limits the indentation of deep recursion', async () => {
   const { story: lines } = await failing(
     (s) => {
-      for (let at = 0; at < 100; at++) s.say(`${at} ms  n1 changes: term`);
+      sayEvents(s, times(0, 100).map(crash));
       const deep = s.watch('deep', { call: (n: number): unknown => n > 0 && deep.call(n - 1) });
       deep.call(20);
       throw new Error('told');
     },
     { first: 0, last: 1 },
   );
-  expect(lines.slice(0, 2)).toEqual(['… 88 more steps …', '88 ms  n1 changes: term']);
+  expect(lines.slice(0, 2)).toEqual(['… 88 more steps …', '88 ms  n1 crashes']);
   expect(lines.at(-1)).toBe(`${'  '.repeat(6)}deep.call(0) → false`);
 });
 
 it('keeps the clients’ steps and those that the headline names, and omits repeated heartbeats', async () => {
   const { story: lines } = await failing(
     (s) => {
-      for (let at = 0; at < 40; at++) {
-        s.say(`${at} ms  n1 receives client request ${at}: 'put'`);
-        s.say(`${at} ms  n1 syncs`);
-      }
-      for (let at = 40; at < 80; at++) s.say(`${at} ms  n1 sends n2 'heartbeat'`);
+      for (const at of times(0, 40))
+        sayEvents(s, [{ at, node: 'n1', kind: 'request', number: at, request: 'put' }, sync(at)]);
+      for (const at of times(40, 80))
+        sayEvents(s, [{ at, node: 'n1', kind: 'send', to: 'n2', message: 'heartbeat' }]);
       throw new Error('The write at 12 ms is missing.');
     },
     { first: 0, last: 30 },

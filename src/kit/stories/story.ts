@@ -5,7 +5,7 @@ import { listsOwnCalls, withShownCallbacks } from './show.ts';
 import { testCase } from './test-case.ts';
 import { logCall, watch } from './watch.ts';
 import { inLanguage, suiteSentence } from './wording.ts';
-import { fullStoryFields, storyFields, type StoryLine } from './story-lines.ts';
+import { fullStoryFields, lineOfText, storyFields, traceLineKey, type StoryLine } from './story-lines.ts';
 
 const { apply, construct, defineProperty, isExtensible } = Reflect;
 const { hasOwn } = Object;
@@ -62,12 +62,16 @@ const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
   return [Object.defineProperty(listsOwnCalls(spied), 'name', { value: name }), calls];
 };
 
+const say = (log: StoryLog, said: string): void => {
+  const text = suiteSentence(said);
+  const traceLine = testCase.current.traceLines?.get(traceLineKey(said));
+  log.add(traceLine ? { ...traceLine, text } : lineOfText(text));
+};
+
 export const createStory = (log: StoryLog): Story => ({
-  say: (line) => {
-    log.add(suiteSentence(line));
-  },
+  say: (line) => say(log, line),
   watch: (name, target, opening) => {
-    if (opening !== undefined) log.add(suiteSentence(opening));
+    if (opening !== undefined) say(log, opening);
     return watch(log, name, target);
   },
   create: create(log),
@@ -116,6 +120,7 @@ export const story =
   (why: string, body: (s: Story) => void | Promise<void>, size?: StorySize) => async (): Promise<void> => {
     const log = new StoryLog(size);
     testCase.current.story = log;
+    testCase.current.traceLines = new Map();
     try {
       await failOnUnhandledRejection(() => body(createStory(log)));
     } catch (error) {

@@ -1,6 +1,7 @@
 import type { ClusterSimulation } from '../sim/engine/simulation.ts';
 import type { Run } from '../sim/run.ts';
 import type { Schedule } from '../sim/schedule.ts';
+import type { StoryLine } from './story-lines.ts';
 import type { StoryLog } from './story-log.ts';
 
 /** A simulation, and a function that returns its result so far. */
@@ -13,6 +14,8 @@ export interface ActiveRun {
 export interface TestCase {
   /** The story to which effects are added. A simulation unsets it, because its steps are written afterwards. */
   story?: StoryLog | undefined;
+  /** What `formatTrace` has written during a story, by `traceLineKey`. A suite passes only the text to `say`. */
+  traceLines?: Map<string, StoryLine>;
   /** The simulation that advanced last. */
   simulation?: ActiveRun;
   /** Set while a run is repeated for its trace, so that the nodes' output is not printed twice. */

@@ -3,7 +3,7 @@ import type { StoryLog } from './story-log.ts';
 import { formatCall, print } from './print.ts';
 import { listsOwnCalls } from './show.ts';
 import { stepHooks } from './step-hooks.ts';
-import { inLanguage, wording } from './wording.ts';
+import { inLanguage, resolvesTo, wording } from './wording.ts';
 
 const { apply, get, getOwnPropertyDescriptor, getPrototypeOf, has, set } = Reflect;
 const { defineProperty } = Object;
@@ -17,7 +17,7 @@ const logPromise = (line: StoryLine, promise: object, showResult: (result: never
   const returned = `${call} → ${inLanguage('a promise', 'an awaitable')}`;
   line.text = `${returned}, pending`;
   void apply(then, promise, [
-    (value: never) => (line.text = showResult(value) ? `${returned} of ${print(value)}` : call),
+    (value: never) => (line.text = showResult(value) ? call + resolvesTo() + print(value) : call),
     (error: unknown) => (line.text = `${returned}, ${inLanguage('rejected with', 'raised')} ${print(error)}`),
   ]);
 };
@@ -29,7 +29,7 @@ export const logCall = <T>(
   showResult: (result: T) => boolean,
   run: () => T,
 ): T => {
-  const line = log.add(text, 'step');
+  const line = log.add({ text, kind: 'step' });
   stepHooks.environment?.beginStoryCall(line);
   try {
     const result = log.nested(run);

@@ -35,5 +35,8 @@ export const wording: { python?: PythonWording | undefined } = {};
 export const inLanguage = (javascript: string, python: string): string =>
   wording.python ? python : javascript;
 
+/** Stands between a call and the value of its promise, where a plain result has only the arrow. */
+export const resolvesTo = (): string => inLanguage(' → a promise of ', ' → an awaitable of ');
+
 /** A sentence that a suite has passed to the kit or to Vitest, for the language of the code under test. */
 export const suiteSentence = (text: string): string => wording.python?.sentence(text) ?? text;

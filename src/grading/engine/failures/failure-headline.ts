@@ -1,6 +1,7 @@
 import { codeSpan as code } from '../../../shared/domain/code-spans.ts';
 import { isPlainObject, literal } from '../../../kit/stories/literal.ts';
 import { print } from '../../../kit/stories/print.ts';
+import { storyOf, type StoryLine } from '../../../kit/stories/story-lines.ts';
 import { inLanguage, wording } from '../../../kit/stories/wording.ts';
 import { isDict, markDict } from '../../python/dicts.ts';
 import { describeJavaScriptClaim, describePythonClaim } from './failure-claim.ts';
@@ -54,12 +55,13 @@ interface Headline {
 
 /** A failed assertion as a sentence, with its values in backticks. Undefined for any other error. */
 export function headlineOf(error: Assertion): Headline | undefined {
-  const { name, message, expected, actual, story } = error;
+  const { name, message, expected, actual } = error;
   const match = name === 'AssertionError' && typeof message === 'string' && readMessage(message);
   if (!match || error.raisedText !== undefined) return undefined;
   const [, label = '', shown = '', to, claim = ''] = match;
   const equality = to === 'to' && equalities.find(([pattern]) => pattern.test(claim))?.[1];
   try {
+    const story = Array.isArray(error.story) ? storyOf(error) : undefined;
     const subject = subjectOf(label, actual, story);
     if (!equality) {
       const headline = wording.python
@@ -102,7 +104,7 @@ function lacksSubject(
 }
 
 /** If a list or an object collects the results of the story's last calls, the first call whose result is wrong. */
-function callBehind(expected: unknown, actual: unknown, story: unknown) {
+function callBehind(expected: unknown, actual: unknown, story: StoryLine[] | undefined) {
   if (typeof actual !== 'object' || Object.keys(actual ?? {}).join() !== Object.keys(expected ?? {}).join())
     return undefined;
   const [wanted = [], results = []] = [expected, actual].map((all): unknown[] => Object.values(all ?? {}));

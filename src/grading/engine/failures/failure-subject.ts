@@ -1,7 +1,8 @@
 import { capitalise } from '../../../shared/domain/format.ts';
 import { codeSpan as code } from '../../../shared/domain/code-spans.ts';
 import { print } from '../../../kit/stories/print.ts';
-import { suiteSentence, wording } from '../../../kit/stories/wording.ts';
+import type { StoryLine } from '../../../kit/stories/story-lines.ts';
+import { resolvesTo, suiteSentence, wording } from '../../../kit/stories/wording.ts';
 
 /** What an assertion is about. With none of these, the headline can only speak of “the result”. */
 export interface Subject {
@@ -19,17 +20,18 @@ export interface Subject {
 export const outlineLabel = /‹([^›]*)›: /g;
 
 const javascriptStep =
-  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{ op: .*?\})(?: → (?:a promise of )?(.*))?$/;
+  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{ op: .*?\})(?: → (.*))?$/;
 const pythonStep =
-  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{'op': .*?\}|.+? in \w+(?= → ))(?: → (?:an awaitable of )?(.*))?$/;
+  /^(?:(?:at )?-?[\d,]+ ms: )?([\w.]+(?:\(.*?\)(?: on \w+)?)?|\{'op': .*?\}|.+? in \w+(?= → ))(?: → (.*))?$/;
 
 /** The calls that a story's test made itself, each with its printed result. */
-export const callsIn = (story: unknown): { call: string; result: string }[] =>
-  (Array.isArray(story) ? story : []).flatMap((line) => {
-    const step = suiteSentence(String(line));
+export const callsIn = (story: readonly StoryLine[] = []): { call: string; result: string }[] =>
+  story.flatMap(({ text, kind }) => {
+    if (kind !== 'step') return [];
+    const step = suiteSentence(text).replace(resolvesTo(), ' → ');
     const [, call, result = print(undefined)] =
       (wording.python ? pythonStep : javascriptStep).exec(step) ?? [];
-    return call !== undefined && /^(?! ).*(?:[.({]| in )/.test(call) ? [{ call, result }] : [];
+    return call !== undefined && /[.({]| in /.test(call) ? [{ call, result }] : [];
   });
 
 /** Whether a call in a story uses the member `name`. */
@@ -47,10 +49,10 @@ function hasField(result: string, name: string, printed: string): boolean {
 }
 
 /** The subject of an assertion that has `label`, with its colon, and was given `actual`. */
-export function subjectOf(label: string, actual: unknown, story: unknown): Subject {
+export function subjectOf(label: string, actual: unknown, story?: readonly StoryLine[]): Subject {
   const [outline, encoded] = [...label.matchAll(outlineLabel)][0]?.[1]?.split('‖') ?? [];
   // A story says more than the suite's code, which a learner who writes Python could not read.
-  if (encoded !== undefined && !wording.python && !Array.isArray(story))
+  if (encoded !== undefined && !wording.python && !story)
     return { expression: decodeURIComponent(encoded).replace(/^(?:async )?\(\) => (?!\{)/, '') };
   const text = suiteSentence(label.slice(0, -2));
   if (outline === undefined && text !== '')

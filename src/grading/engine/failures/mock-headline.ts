@@ -47,7 +47,7 @@ interface MockClaim {
 function describeFailure({ __flags: flags }: Assertion, claim: MockClaim): object {
   const { position, event, demand } = claim;
   const { object: mock, message: label, negate: isNegated = false } = flags;
-  const subject = subjectOf(label ? `${label}: ` : '', mock, undefined);
+  const subject = subjectOf(label ? `${label}: ` : '', mock);
   const noun = (subject.noun ?? subject.expression) === undefined ? 'the mock' : nounOf(subject);
   const [should, did] = verbs[event] ?? [];
   const found = eventsOf(mock, event);

@@ -8,7 +8,7 @@ import { describeMisuse, errorLine, recentExceptions, type ErrorFields } from '.
 import { missingMembers } from '../members.ts';
 import { pythonPath } from '../request.ts';
 import { topLevelNames, type Vocabulary } from './vocabulary.ts';
-import { isEffect, storyOf } from '../../../kit/stories/story-lines.ts';
+import { stepsOf } from '../../../kit/stories/story-lines.ts';
 
 /** From `lockstep_bridge/results.py`. */
 export interface WrongResult {
@@ -39,7 +39,7 @@ function exceptionHeadline(error: Thrown): string {
 
 /** The traceback of an exception that the test has caught, and shows in place of a result. */
 function caughtTraceback(error: Thrown): unknown {
-  const lastStep = storyOf(error).findLast((line) => !isEffect(line));
+  const lastStep = stepsOf(error).at(-1);
   const shown = [error.actual, lastStep?.text].filter((text) => typeof text === 'string');
   return recentExceptions.find(({ name, text }) => {
     const line = exceptionLine({ name, message: text });

@@ -1,5 +1,4 @@
 import { chosenSeed } from '../../chosen-seed.ts';
-import { runLabel } from '../../stories/run-label.ts';
 import { failOnUnhandledRejection } from '../../promises.ts';
 import { withStory } from '../../stories/story.ts';
 import { testCase } from '../../stories/test-case.ts';
@@ -102,7 +101,7 @@ const storyOf = (
   { schedule, trace, violation, seed, passed }: Counterexample,
   runs: number,
 ): StoryLine[] => [
-  { text: `(${title}: found with seed ${seed}, ${runLabel(passed + 1, runs)}.)`, kind: 'note' },
+  { text: `(${title}: found with seed ${seed}, run ${passed + 1} of ${runs}.)`, kind: 'note' },
   ...storyOfRun(schedule, trace, violation.message),
 ];
 

@@ -1,10 +1,10 @@
-import type { Failure, StageReport, TestReport } from '../../../shared/domain/report.ts';
+import type { StageReport, TestReport } from '../../../shared/domain/report.ts';
 import { reportsGrowth } from '../../../kit/growth.ts';
 import { catchesImpostor } from './check-impostor.ts';
 import { describeTest, testsIn } from '../../../shared/domain/test-reports.ts';
 import type { PlannedRun } from '../plan.ts';
 import type { KataTrial } from '../trials.ts';
-import { isEffect, storyOf, type StoryLine } from '../../../kit/stories/story-lines.ts';
+import { stepsOf } from '../../../kit/stories/story-lines.ts';
 
 /**
  * A submission must get the same verdict and the same failure messages in every run and test order. `trials`
@@ -54,11 +54,9 @@ const assertionText = ({ failures }: TestReport): string =>
   JSON.stringify(
     failures
       .filter(({ kind }) => kind === 'assertion')
+      // The effects are left out: an impostor may pass the real time to a store, whatever the suite's seeds are.
       .map((failure) => [failure.message, stepsOf(failure), failure.expected, failure.received]),
   );
-
-/** The effects are left out: an impostor may pass the real time to a store, whatever the suite's seeds are. */
-const stepsOf = (failure: Failure): StoryLine[] => storyOf(failure).filter((line) => !isEffect(line));
 
 const orderOf = ({ stages, shuffleSeed }: PlannedRun): string => {
   const which = stages.length === 1 ? 'alone' : 'all stages';

@@ -1,7 +1,7 @@
 import type { ConsoleLine, Failure } from '../../../shared/domain/report.ts';
 import { isTruncated, linesPrinted } from '../../../grading/verdict/format.ts';
 import { printWhole } from '../../../kit/stories/print.ts';
-import { formatTraceWith } from '../../../kit/sim/format-trace.ts';
+import { traceLines } from '../../../kit/sim/format-trace.ts';
 import type { Trace } from '../../../kit/sim/trace.ts';
 import { plain, plainLine, style, wrap } from '../../../shared/node/terminal.ts';
 import { failureLines, labelled, type TextStyle } from '../../../grading/verdict/failure-text.ts';
@@ -45,7 +45,7 @@ function formatEvents(json: string): string[] | undefined {
       trace.completeFrom === undefined
         ? `(${trace.excerpt?.caption ?? 'All events of the simulation:'})`
         : `(The report has no room for most events before ${String(trace.completeFrom)} ms. The others:)`;
-    return [heading, ...formatTraceWith(printWhole, trace)];
+    return [heading, ...traceLines(trace, printWhole).map(({ text }) => text)];
   } catch {
     return undefined;
   }

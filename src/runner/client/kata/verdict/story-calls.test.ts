@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Files } from '../../../../shared/domain/files.ts';
+import { storyOf } from '../../../../kit/stories/story-lines.ts';
 import { findStoryCalls, lastCallOf } from './story-calls.ts';
 
 const places = (story: string[], files: Files) =>
-  findStoryCalls(story, files).map((call) => {
+  findStoryCalls(storyOf({ story }), files).map((call) => {
     if (!call) return undefined;
     const { file, line } = call.definition;
     return `${call.name} ${file}:${line}`;

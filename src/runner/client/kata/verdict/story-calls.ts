@@ -1,7 +1,7 @@
 /** Finds the learner's function or method for each call in a test's story, in TypeScript or Python. */
 import { withoutTestFiles, type Files } from '../../../../shared/domain/files.ts';
 import type { Failure } from '../../../../shared/domain/report.ts';
-import { storyOf } from '../../../../kit/stories/story-lines.ts';
+import { storyOf, type StoryLine } from '../../../../kit/stories/story-lines.ts';
 
 /** The test's last call, or a simulated node's last message. Undefined if the failure's message has the whole call. */
 export function lastCallOf(failure: Failure): string | undefined {
@@ -23,7 +23,7 @@ export interface StoryCall {
   definition: Pick<Definition, 'file' | 'line'>;
 }
 
-/** The forms of a step that calls the learner's code. A step that is indented is a call which that code made. */
+/** The forms of a step that calls the learner's code. */
 const callPatterns = [
   /^(?:const )?(?<variable>\w+) = (?:await |new )?(?<name>\w+)\(/d,
   /^(?:await )?(?<receiver>\w+)\.(?<name>\w+)/d,
@@ -38,7 +38,7 @@ const pythonMethods = new Map([
 ]);
 
 /** One item for each step. It is undefined unless the step calls something that `files` define. */
-export function findStoryCalls(story: readonly string[], files: Files): (StoryCall | undefined)[] {
+export function findStoryCalls(story: readonly StoryLine[], files: Files): (StoryCall | undefined)[] {
   const sources = new Map(
     Object.entries(withoutTestFiles(files)).map(([file, text]) => [file, text.split('\n')]),
   );
@@ -51,8 +51,9 @@ export function findStoryCalls(story: readonly string[], files: Files): (StoryCa
     creators.set(variable, found);
     return findMember(sources, found, 'constructor|__init__') ?? found;
   };
-  return story.map((step) => {
-    const match = callPatterns.map((pattern) => pattern.exec(step)).find(Boolean);
+  return story.map(({ text, kind }) => {
+    if (kind !== 'step') return undefined;
+    const match = callPatterns.map((pattern) => pattern.exec(text)).find(Boolean);
     const name = match?.groups?.['name'];
     const index = match?.indices?.groups?.['name']?.[0];
     if (!match?.groups || name === undefined || index === undefined) return undefined;

@@ -13,11 +13,10 @@ export const WorkspaceContext = createContext<Workspace | undefined>(undefined);
 
 /** Renders a story's steps. A call links to its method, because no run shows which of them caused a wrong result. */
 export function useLinkedSteps(lines: readonly StoryLine[]) {
-  const story = lines.map(({ text }) => text);
   const workspace = useContext(WorkspaceContext);
-  const findCalls = () => findStoryCalls(story, workspace?.code.session.peek().files ?? {});
+  const findCalls = () => findStoryCalls(lines, workspace?.code.session.peek().files ?? {});
   return findCalls().map((call, position) => {
-    const step = story[position] ?? '';
+    const step = lines[position]?.text ?? '';
     if (lines[position]?.kind === 'effect') return withLinkedPlace(step.trimStart(), workspace);
     if (!call) return step;
     const reveal = (): void => {
