@@ -78,6 +78,18 @@ export const nodesOf = (fault: Fault): readonly string[] => {
   return fault.kind === 'cut' ? [...fault.from, ...fault.to] : [];
 };
 
+/** Restricts a fault to the remaining nodes. Returns no fault if it no longer affects any. */
+export const restrictTo = (fault: Fault, nodes: readonly string[]): Fault[] => {
+  const left = (ids: readonly string[]) => ids.filter((id) => nodes.includes(id));
+  const kept = left(nodesOf(fault));
+  if (kept.length === nodesOf(fault).length) return [fault];
+  if (fault.kind === 'partition') return kept.length > 0 ? [{ ...fault, side: kept }] : [];
+  if (fault.kind !== 'cut') return [];
+  const from = left(fault.from);
+  const to = left(fault.to);
+  return from.length > 0 && to.length > 0 ? [{ ...fault, from, to }] : [];
+};
+
 const ordinal = (n: number): string => `${n}${n > 3 ? 'th' : (['', 'st', 'nd', 'rd'][n] ?? 'th')}`;
 const percent = (rate: number): string => `${Math.round(rate * 1_000) / 10}%`;
 const names = (ids: readonly string[]): string => ids.join(', ');

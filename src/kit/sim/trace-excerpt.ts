@@ -1,20 +1,5 @@
-import type { Fault } from './fault.ts';
+import { restrictTo } from './fault.ts';
 import { handlerRunOf, type Trace, type TraceEvent } from './trace.ts';
-
-/** The part of a fault that concerns `nodes`, or nothing if it does not affect them. */
-function faultAmong(nodes: readonly string[], fault: Fault): Fault[] {
-  const isShown = (node: string): boolean => nodes.includes(node);
-  if (fault.kind === 'partition') {
-    const side = fault.side.filter(isShown);
-    return side.length > 0 && side.length < nodes.length ? [{ ...fault, side }] : [];
-  }
-  if (fault.kind === 'cut') {
-    const from = fault.from.filter(isShown);
-    const to = fault.to.filter(isShown);
-    return from.length > 0 && to.length > 0 ? [{ ...fault, from, to }] : [];
-  }
-  return 'node' in fault && !isShown(fault.node) ? [] : [fault];
-}
 
 function participantsOf(event: TraceEvent): string[] {
   const actor = event.node === undefined ? [] : [event.node];
@@ -48,7 +33,9 @@ export function traceExcerpt(trace: Trace, chosen: readonly TraceEvent[], captio
   const logs = trace.logs
     ?.filter(({ node }) => nodes.includes(node))
     .map((log) => ({ ...log, after: indices.findLastIndex((index) => index <= log.after) }));
-  const faults = trace.schedule.faults?.flatMap((fault) => faultAmong(nodes, fault));
+  const faults = trace.schedule.faults
+    ?.flatMap((fault) => restrictTo(fault, nodes))
+    .filter((fault) => fault.kind !== 'partition' || fault.side.length < nodes.length);
   const culprit = kept.findIndex((event) => event === chosen.at(-1));
   return {
     schedule: { ...trace.schedule, nodes, faults, requests: [] },

@@ -1,5 +1,5 @@
 import type { Random } from '../../random.ts';
-import { nodesOf, type Crash, type Fault } from '../fault.ts';
+import { restrictTo, type Crash, type Fault } from '../fault.ts';
 import type { Schedule } from '../schedule.ts';
 
 const { ceil, floor, max } = Math;
@@ -23,18 +23,6 @@ function* withoutRanges<T>(items: readonly T[]): Generator<readonly T[]> {
     for (let from = 0; from < items.length; from += size)
       yield [...items.slice(0, from), ...items.slice(from + size)];
 }
-
-/** Restricts a fault to the remaining nodes. Returns no fault if it no longer affects any. */
-const restrictTo = (fault: Fault, nodes: readonly string[]): Fault[] => {
-  const left = (ids: readonly string[]) => ids.filter((id) => nodes.includes(id));
-  const kept = left(nodesOf(fault));
-  if (kept.length === nodesOf(fault).length) return [fault];
-  if (fault.kind === 'partition') return kept.length > 0 ? [{ ...fault, side: kept }] : [];
-  if (fault.kind !== 'cut') return [];
-  const from = left(fault.from);
-  const to = left(fault.to);
-  return from.length > 0 && to.length > 0 ? [{ ...fault, from, to }] : [];
-};
 
 const withoutNode = (schedule: Schedule, removed: string): Schedule => {
   const nodes = schedule.nodes.filter((node) => node !== removed);
