@@ -22,6 +22,7 @@
  *   leak must show in all of them.
  */
 
+import { orUndefined } from '../shared/domain/or-undefined.ts';
 import { collectionHook } from './stories/test-case.ts';
 import { stepHooks } from './stories/step-hooks.ts';
 
@@ -71,14 +72,8 @@ const isCollected = ({ refs }: Batch): boolean =>
 const isReported = ({ refs, reported }: Batch): boolean =>
   refs.length - reported <= MAX_SURVIVING_FRACTION * refs.length;
 
-/** The zeros are never read, so most systems commit no memory for them. */
-const allocateGarbage = (): unknown => {
-  try {
-    return new ArrayBuffer(BUFFER_BYTES);
-  } catch {
-    return undefined; // Out of memory: the garbage allocated so far has to do.
-  }
-};
+/** The zeros are never read, so most systems commit no memory for them. Without room, the garbage so far has to do. */
+const allocateGarbage = (): unknown => orUndefined(() => new ArrayBuffer(BUFFER_BYTES));
 
 /** Allocates enough garbage for one collection and waits for it. */
 const provokeCollection = async (end: number): Promise<number> => {

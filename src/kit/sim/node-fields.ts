@@ -1,3 +1,4 @@
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
 import { print } from '../stories/print.ts';
 import { copyPlain, type PlainData } from './plain.ts';
 
@@ -24,13 +25,9 @@ const hasPrivateFields = (value: unknown): boolean =>
 /** The names and values of an object's `#private` fields, except those that are not initialised yet. */
 export const privateFieldsOf = (instance: object): [name: string, value: unknown][] => {
   const readers = prototypesOf(instance).flatMap((at) => [...(privateFields.get(at) ?? [])]);
-  return readers.flatMap(([name, read]): [string, unknown][] => {
-    try {
-      return [[name, read(instance)]];
-    } catch {
-      return [];
-    }
-  });
+  return readers.flatMap(
+    ([name, read]) => orUndefined((): [string, unknown][] => [[name, read(instance)]]) ?? [],
+  );
 };
 
 /** The learner's object in a node, which a suite may have wrapped. It is recognised by its private fields. */
@@ -69,11 +66,8 @@ export const fieldsOf = (instance: object, depth = 0): Record<string, PlainData>
   ];
   return Object.fromEntries(
     readers.flatMap(([name, read]) => {
-      try {
-        return [[name, copyPlain(dataOf(read(instance), depth), name)]];
-      } catch {
-        return [];
-      }
+      const data = orUndefined(() => copyPlain(dataOf(read(instance), depth), name));
+      return data === undefined ? [] : [[name, data]];
     }),
   );
 };

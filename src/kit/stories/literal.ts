@@ -1,3 +1,5 @@
+import { orUndefined } from '../../shared/domain/or-undefined.ts';
+
 /** Writes an object or function in a special way, or returns undefined to leave it to `literal`. */
 type CustomLiteral = (value: object) => string | undefined;
 
@@ -76,9 +78,5 @@ export const literal = (value: unknown, options: LiteralOptions = {}): string | 
       return primitiveLiteral(item);
     return custom?.(item) ?? writeObject(item, depth);
   };
-  try {
-    return write(value, 0);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => write(value, 0));
 };

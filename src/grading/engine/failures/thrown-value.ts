@@ -1,3 +1,4 @@
+import { orUndefined } from '../../../shared/domain/or-undefined.ts';
 import { print } from '../../../kit/stories/print.ts';
 
 /** Fields that the kit adds to a thrown value. They are passed on, but not printed. */
@@ -16,29 +17,19 @@ export function toErrorObject(thrown: unknown): object {
     .filter(([, value]) => value !== undefined);
   return {
     name: 'Error',
-    message: describeNonError(withoutKitFields(thrown)),
+    message: describeNonError(orUndefined(() => withoutKitFields(thrown)) ?? thrown),
     ...Object.fromEntries(extras),
   };
 }
 
 const describeNonError = (value: unknown): string => `threw ${print(value)}, which is not an Error`;
 
-function safeGet(from: object, key: string): unknown {
-  try {
-    return Reflect.get(from, key);
-  } catch {
-    return undefined;
-  }
-}
+const safeGet = (from: object, key: string): unknown => orUndefined<unknown>(() => Reflect.get(from, key));
 
 function withoutKitFields(thrown: object): object {
-  try {
-    if (!kitFields.some((key) => Object.hasOwn(thrown, key))) return thrown;
-    const own = Object.entries(Object.getOwnPropertyDescriptors(thrown)).filter(
-      ([key]) => !kitFields.includes(key),
-    );
-    return Object.create(Reflect.getPrototypeOf(thrown), Object.fromEntries(own)) as object;
-  } catch {
-    return thrown;
-  }
+  if (!kitFields.some((key) => Object.hasOwn(thrown, key))) return thrown;
+  const own = Object.entries(Object.getOwnPropertyDescriptors(thrown)).filter(
+    ([key]) => !kitFields.includes(key),
+  );
+  return Object.create(Reflect.getPrototypeOf(thrown), Object.fromEntries(own)) as object;
 }
