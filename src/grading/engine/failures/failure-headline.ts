@@ -15,7 +15,7 @@ import {
 import { callsIn, nounOf, sentence, shouldBe, subjectOf, type Subject } from './failure-subject.ts';
 
 /** A failed assertion, with the values that it compared and the kit's story. */
-interface Assertion {
+export interface Assertion {
   name?: unknown;
   message?: unknown;
   headline?: unknown;

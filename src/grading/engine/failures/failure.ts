@@ -3,22 +3,15 @@ import type { Failure, SourceLocation } from '../../../shared/domain/report.ts';
 import { wording } from '../../../kit/stories/wording.ts';
 import { readTraceback } from '../../verdict/traceback.ts';
 import { findMissingBuiltIn } from '../globals.ts';
-import { headlineOf } from './failure-headline.ts';
+import { headlineOf, type Assertion } from './failure-headline.ts';
 import { outlineLabel } from './failure-subject.ts';
 import { explainGrowth } from './unbounded-growth.ts';
 import { storyFields, storyOf, type StoryLine } from '../../../kit/stories/story-lines.ts';
 
 /** A thrown value after Vitest's `processError`, with the kit's `story`, `why` and `headline`. */
-interface ProcessedError {
-  name?: unknown;
-  message?: unknown;
+interface ProcessedError extends Assertion {
   stack?: unknown;
-  expected?: unknown;
-  actual?: unknown;
-  story?: unknown;
   why?: unknown;
-  headline?: unknown;
-  lacksSubject?: unknown;
   failedCall?: unknown;
   isShrinking?: unknown;
   rootCause?: unknown;
@@ -26,8 +19,6 @@ interface ProcessedError {
   rerunSeed?: unknown;
   traceback?: unknown;
   missingExport?: unknown;
-  /** Set if it is a Python exception. */
-  raisedText?: unknown;
   /** Where a program in another language says that it failed. */
   programLocation?: Partial<Record<keyof SourceLocation, unknown>>;
 }
