@@ -51,7 +51,6 @@ const resume = (sim: ClusterSimulation, process: NodeProcess): void => {
   for (const task of process.waiting.splice(0)) {
     task.at = now;
     task.order = sim.order++;
-    task.deferred = true;
     sim.queue.push(task);
   }
 };

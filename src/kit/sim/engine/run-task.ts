@@ -9,10 +9,8 @@ import { inLanguage } from '../../stories/wording.ts';
 const { apply, defineProperty } = Reflect;
 const { then } = Promise.prototype;
 
-const has = (instance: SimNode, method: keyof SimNode): boolean => typeof instance[method] === 'function';
-
 const requireMethod = (instance: SimNode, method: keyof SimNode): Required<SimNode> => {
-  if (!has(instance, method)) throw new TypeError(`the node has no method \`${method}\``);
+  if (typeof instance[method] !== 'function') throw new TypeError(`the node has no method \`${method}\``);
   return instance as Required<SimNode>;
 };
 
@@ -21,9 +19,9 @@ const startNode = (sim: ClusterSimulation, incarnation: Incarnation): unknown =>
   if (typeof instance !== 'object' || instance === null)
     throw new TypeError(`${print(instance)} is not a node`);
   incarnation.instance = instance;
-  if (incarnation.process.incarnations > 1 && has(instance, 'restart'))
-    return requireMethod(instance, 'restart').restart();
-  return has(instance, 'start') ? requireMethod(instance, 'start').start() : undefined;
+  if (incarnation.process.incarnations > 1 && typeof instance.restart === 'function')
+    return instance.restart();
+  return typeof instance.start === 'function' ? instance.start() : undefined;
 };
 
 const handle = (
