@@ -35,16 +35,9 @@ const create: (log: StoryLog) => Story['create'] =
     if (typeof Class !== 'function') throw new TypeError(`the class for ${name} is missing: is it exported?`);
     const call = formatCall(Class.name, args);
     const text = inLanguage(`const ${name} = new ${call}`, `${name} = ${call}`);
-    return watch(
-      log,
-      name,
-      logCall(
-        log,
-        text,
-        () => false,
-        () => construct(Class, args.map(withShownCallbacks) as typeof args),
-      ),
-    );
+    const build = () => construct(Class, args.map(withShownCallbacks) as typeof args);
+    const instance = logCall(log, text, () => false, build);
+    return watch(log, name, instance);
   };
 
 const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
