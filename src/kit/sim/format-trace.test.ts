@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatTrace, formattedEventIndices, printShort, traceLines } from './format-trace.ts';
+import { printShort } from '../stories/print.ts';
+import { formatTrace, formattedEventIndices, traceLines } from './format-trace.ts';
 import type { Trace } from './trace.ts';
 
 it('leaves out the state of a node that is only ever observed as null', () => {

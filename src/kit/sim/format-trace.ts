@@ -1,26 +1,16 @@
 import { plural } from '../../shared/domain/format.ts';
-import { printWithin } from '../stories/print.ts';
+import { printShort } from '../stories/print.ts';
 import { traceLineKey, type StoryLine } from '../stories/story-lines.ts';
 import { testCase } from '../stories/test-case.ts';
 import { describeFault } from './fault.ts';
 import { samePlain, type PlainData } from './plain.ts';
 import { sendEventOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
-import { inLanguage, wording } from '../stories/wording.ts';
+import { inLanguage } from '../stories/wording.ts';
 
 type Print = (value: unknown) => string;
 
-/** Wider than the limits of `print`, because a message wraps its payload, and a list often has an item for each shard. */
-const LIMITS = { depth: 4, items: 16, text: 60, line: 160 };
 /** In a list of more items, a change is named by its index. */
 const SHORT_LIST = 8;
-
-/** A long message loses its nested values first, because any of its own fields may be the wrong one. */
-export function printShort(value: unknown): string {
-  if (wording.python) return wording.python.value(value);
-  const isMessage = typeof value === 'object' && value !== null && 'type' in value;
-  const texts = (isMessage ? [4, 3, 2, 1] : [4]).map((depth) => printWithin({ ...LIMITS, depth }, value));
-  return texts.find((text) => !text.endsWith('…')) ?? texts[0] ?? '';
-}
 
 type Fields = Readonly<Record<string, PlainData | undefined>>;
 

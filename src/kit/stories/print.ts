@@ -169,6 +169,19 @@ const NO_LIMITS = { depth: Infinity, items: Infinity, text: Infinity, line: Infi
 /** Formats a value on one line, however long. */
 export const printWhole = (value: unknown): string => printWithin(NO_LIMITS, value);
 
+/** Wider than the limits of `print`, because a message wraps its payload, and a list often has an item for each shard. */
+const MESSAGE_LIMITS = { depth: 4, items: 16, text: 60, line: 160 };
+
+/** A long message loses its nested values first, because any of its own fields may be the wrong one. */
+export function printShort(value: unknown): string {
+  if (wording.python) return wording.python.value(value);
+  const isMessage = typeof value === 'object' && value !== null && 'type' in value;
+  const texts = (isMessage ? [4, 3, 2, 1] : [4]).map((depth) =>
+    printWithin({ ...MESSAGE_LIMITS, depth }, value),
+  );
+  return texts.find((text) => !text.endsWith('…')) ?? texts[0] ?? '';
+}
+
 export const printJavaScript = (value: unknown): string => printWithin(LIMITS, value);
 
 /**

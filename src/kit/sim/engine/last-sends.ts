@@ -1,4 +1,4 @@
-import { printShort } from '../format-trace.ts';
+import { printShort } from '../../stories/print.ts';
 import type { PlainData } from '../plain.ts';
 
 /** The fields that usually say what kind of message an object is. */
