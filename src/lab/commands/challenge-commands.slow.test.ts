@@ -136,10 +136,7 @@ describe('with handlers', () => {
 
   it('`grade` runs the handlers, and tells the story of a public scenario only', async () => {
     const rules = await readFile(join(dir, 'challenge.yaml'), 'utf8');
-    await writeFile(
-      join(dir, 'challenge.yaml'),
-      `assignment: open\n${rules.replace('[launch]', '[launch, covert]')}`,
-    );
+    await writeFile(join(dir, 'challenge.yaml'), rules.replace('[launch]', '[launch, covert]'));
     const covert =
       'title: Covert, about: It is covert., why: It is covert., private: true, load: 0.05, seconds: 1';
     await appendFile(join(dir, 'scenarios.yaml'), `covert: { ${covert} }\n`);
