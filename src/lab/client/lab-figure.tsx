@@ -8,7 +8,6 @@ import { LearnerCodePicker } from './learner-code-picker.tsx';
 import { appliesTo } from '../model/lab-kata.ts';
 import { LinkNotices } from './link-notices.tsx';
 import { Diagram } from './diagram/diagram.tsx';
-import { PriceTable } from './results/price-table.tsx';
 import type { PreparedStep } from './prepare-steps.ts';
 import { sheetAddress } from './editor/sheet/sheet-address.ts';
 import { Findings } from './results/run-analysis.tsx';
@@ -18,7 +17,7 @@ import { componentRows, titleOf } from './results/labels.ts';
 import { useLab, type Lab, type LabProps } from './use-lab.ts';
 import type { Measurement } from '../engine/figure-api.ts';
 import type { IntervalResult } from '../model/result.ts';
-import { describeLimit, outcomeOf, outcomes, type GuessedOutcome } from './results/verdict.ts';
+import { outcomeOf, outcomes, type GuessedOutcome } from './results/verdict.ts';
 import './lab-figure.css';
 
 /**
@@ -29,21 +28,16 @@ export function LabFigure(props: LabProps) {
   const { stages } = props;
   const lab = useLab(props);
   const motion = useMotion();
-  const { widget, currentStep, measured, question, answer, ramping, busy, own } = lab;
+  const { widget, currentStep, measured, question, answer, hasIncident, busy, own } = lab;
   const { design, layout } = currentStep;
-  const { load, incident, prices } = widget.state;
-  const activeIncident = design.incidents[incident - 1] !== undefined && !question;
+  const { load, incident } = widget.state;
   const [picked, pick] = useState<string>();
   const component = design.parts[picked ?? ''];
   const result = measured.parts[picked ?? ''];
   // A position of the scrubber belongs to one run.
   const [scrubbed, scrub] = useState<{ of: Measurement['moments']; moment: number | undefined }>();
   const moment = scrubbed?.of === measured.moments ? scrubbed.moment : undefined;
-  const isEventful = design.faults.length > 0 || activeIncident || !measured.met;
-  const limit =
-    currentStep.gives &&
-    describeLimit(design, currentStep.gives) +
-      (own.running.length > 0 ? ' This limit is for the built-in code.' : '');
+  const isEventful = design.faults.length > 0 || hasIncident || !measured.met;
   const maxHeight = Math.max(...stages.map(({ layout: { height } }) => height));
   return (
     <WidgetFrame of={{ ...widget, isSimple: false }}>
@@ -80,24 +74,7 @@ export function LabFigure(props: LabProps) {
         </div>
         <Steps lab={lab} stages={stages} />
         <Question lab={lab} />
-        <ResultPanel
-          design={design}
-          measured={measured}
-          load={load}
-          guess={measured.met && !activeIncident ? undefined : lab.guess}
-          hasIncident={activeIncident}
-          awaitsIncident={question === 'outcome'}
-          failure={lab.failure}
-          busy={busy}
-          quiet={ramping}
-          limit={question || ramping || activeIncident ? undefined : limit}
-        >
-          <PriceTable
-            design={design}
-            changed={prices}
-            onChange={(changed) => widget.change({ prices: changed })}
-          />
-        </ResultPanel>
+        <ResultPanel lab={lab} />
         {picked !== undefined && component && result && (
           <MetricsTable caption={titleOf(design, picked)} rows={componentRows(component, result)} />
         )}
@@ -130,22 +107,17 @@ export function LabFigure(props: LabProps) {
 function during(measured: Measurement, interval: IntervalResult | undefined): Measurement {
   if (!interval) return measured;
   const { busy, queue, callRates } = interval;
-  const parts = Object.entries(measured.parts).map(
-    ([id, part]) =>
-      [
-        id,
-        { ...part, busy: busy[id] ?? 0, queue: queue[id] ?? 0, callRates: callRates?.[id] ?? [] },
-      ] as const,
-  );
-  return { ...measured, parts: Object.fromEntries(parts) };
+  const parts: Measurement['parts'] = {};
+  for (const [id, part] of Object.entries(measured.parts))
+    parts[id] = { ...part, busy: busy[id] ?? 0, queue: queue[id] ?? 0, callRates: callRates?.[id] ?? [] };
+  return { ...measured, parts };
 }
 
 /** The choices of design and incident. They are next to the diagram, so that a phone shows what they change. */
 function Steps({ lab, stages }: { lab: Lab; stages: readonly PreparedStep[] }) {
-  const { widget, currentStep } = lab;
-  const { step, incident } = widget.state;
+  const { widget, currentStep, incident } = lab;
+  const { step } = widget.state;
   const { incidents } = currentStep.design;
-  const activeIncident = incidents[incident - 1] ? incident : 0;
   return (
     <div class="lab-steps">
       {stages.length > 1 && (
@@ -163,25 +135,23 @@ function Steps({ lab, stages }: { lab: Lab; stages: readonly PreparedStep[] }) {
             ['0', 'none'],
             ...incidents.map(({ title }, index) => [String(index + 1), title] as const),
           ]}
-          value={String(activeIncident)}
+          value={String(incident)}
           onChange={(id) => lab.selectIncident(Number(id))}
         />
       )}
-      <p>{incidents[activeIncident - 1]?.about ?? currentStep.about}</p>
+      <p>{incidents[incident - 1]?.about ?? currentStep.about}</p>
     </div>
   );
 }
 
 /** The ways to go further with a step: with the learner's own code, or in the editor. */
-function StepNotes({ lab: { widget, currentStep, own } }: { lab: Lab }) {
-  const { incident } = widget.state;
-  const activeIncident = currentStep.design.incidents[incident - 1] ? incident : 0;
+function StepNotes({ lab: { widget, currentStep, incident, own } }: { lab: Lab }) {
   const linkState = { ...widget.state, own: own.running.map(({ slug }) => slug) };
   return (
     <div class="lab-steps">
       <LearnerCodePicker own={own} onChange={(chosen) => widget.change({ own: chosen })} />
       <p class="figure-key needs-script">
-        <a href={sheetAddress(currentStep, linkState, activeIncident)}>Open this design in the editor</a>
+        <a href={sheetAddress(currentStep, linkState, incident)}>Open this design in the editor</a>
       </p>
     </div>
   );

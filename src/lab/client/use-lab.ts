@@ -15,6 +15,10 @@ const rampStepMs = 200;
 export interface Lab extends MeasurementState {
   widget: Undoable<ReturnType<typeof figureKnobs>>;
   currentStep: PreparedStep;
+  /** The selected incident, counted from 1, or 0 if this step does not have it. */
+  incident: number;
+  /** Whether the run includes that incident, whose victim is no bottleneck. */
+  hasIncident: boolean;
   /** What the reader is asked to predict: the bottleneck or the limit under growing load, or an incident's outcome. */
   question: 'bottleneck' | 'limit' | 'outcome' | undefined;
   guess: Guess | undefined;
@@ -48,10 +52,10 @@ export function useLab({ id, stages, start, first, evident, katas, allOwn }: Lab
   const { state, set } = widget;
   const currentStep = stages[state.step - 1] as PreparedStep;
   const { design } = currentStep;
-  const incident = design.incidents[state.incident - 1] && state.incident;
+  const incident = design.incidents[state.incident - 1] ? state.incident : 0;
 
   const [guesses, setGuesses] = useState<Readonly<Record<string, Guess>>>({});
-  const guessKey = `${String(state.step)} ${String(incident ?? 0)}`;
+  const guessKey = `${String(state.step)} ${String(incident)}`;
   const guess = guesses[guessKey];
 
   const own = useLearnerKatas(katas, design, state.own);
@@ -92,6 +96,8 @@ export function useLab({ id, stages, start, first, evident, katas, allOwn }: Lab
       },
     },
     currentStep,
+    incident,
+    hasIncident: incident > 0 && guess !== undefined,
     ...runState,
     measured: incident ? measured : withKnownBottleneck(design, measured, currentStep.gives?.part),
     own,

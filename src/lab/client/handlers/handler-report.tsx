@@ -5,14 +5,15 @@ import type { Measurement } from '../../engine/measure.ts';
 import { describeSearch } from '../../model/analysis/search-summary.ts';
 import type { CallCost, HandlerStory } from '../../model/handler-findings.ts';
 import { Fold } from '../results/fold.tsx';
-import { formatMs, formatShare } from '../results/labels.ts';
+import { formatMs, formatShare, mainReadouts } from '../results/labels.ts';
 import { MetricsTable, type MetricRow } from '../results/metrics-table.tsx';
 import { Overloads } from '../results/overload.tsx';
 import { Findings, RunMetrics } from '../results/run-analysis.tsx';
-import { Cause, MainMetrics, type RunReportProps } from '../results/run-report.tsx';
+import { Cause, type RunReportProps } from '../results/run-report.tsx';
 import { lineLink, message } from './findings.tsx';
 import { RequestTimeView } from './request-time.tsx';
 import { StoryPanel } from './story/story-panel.tsx';
+import { Readouts } from '../../../figures/parts/readouts.tsx';
 
 interface HandlerReportProps extends RunReportProps {
   challenge: Challenge;
@@ -49,7 +50,7 @@ export function HandlerReport(props: HandlerReportProps) {
           time && time.ms > 0 && <RequestTimeView key={title} design={design} title={title} time={time} />,
       )}
       {search && !deciding?.steps.length && <p class="soft">{describeSearch(search)}</p>}
-      {hasTraffic && result.met && <MainMetrics result={result} />}
+      {hasTraffic && result.met && <Readouts values={mainReadouts(result)} />}
       {hint && <Fold title="Hint">{hint}</Fold>}
       {others.map((story) => (
         <Fold key={story.title} title={<InlineCode text={`Trace: ${story.title}`} />}>

@@ -37,11 +37,16 @@ const failureRows = (design: Design, { failures }: SimulationResult): [name: str
     formatShare(failure.share),
   ]);
 
+export type Readout = readonly [name: string, value: string];
+
+export const mainReadouts = ({ goodput, latencyMs, errors }: SimulationResult): Readout[] => [
+  ['goodput', formatRate(goodput)],
+  ['p99', latencyMs.max > 0 ? formatMs(latencyMs.p99) : '–'],
+  ['error rate', formatShare(errors)],
+];
+
 /** The overall metrics, as table rows. */
-export const summaryRows = (
-  design: Design,
-  result: SimulationResult,
-): (readonly [name: string, value: string])[] => [
+export const summaryRows = (design: Design, result: SimulationResult): Readout[] => [
   ['offered load', formatRate(result.offered)],
   ['throughput', formatRate(result.throughput)],
   ['goodput (within the timeout)', formatRate(result.goodput)],
@@ -56,7 +61,7 @@ export function componentRows(
   component: Component,
   result: ComponentResult,
   formatCost = (dollars: number): string => `$${rounded(dollars)}`,
-): [name: string, value: string][] {
+): Readout[] {
   const { queue, hitRatio, lagMs, queuedMs, wasted, failed, threw, demand } = result;
   const {
     network = 0,

@@ -1,56 +1,38 @@
-import type { ComponentChildren } from 'preact';
 import { Readouts, FigureSummary } from '../../../figures/parts/readouts.tsx';
 import { exact } from '../../../figures/parts/quantity.ts';
 import type { Design } from '../../model/design.ts';
 import type { Measurement } from '../../engine/figure-api.ts';
 import { MetricsTable } from './metrics-table.tsx';
-import { formatMs, describeObjective, formatRate, formatShare, summaryRows, titleOf } from './labels.ts';
-import { formatDollars, explainVerdict, guessFeedback, verdict, type Guess } from './verdict.ts';
-
-interface ResultPanelProps {
-  design: Design;
-  measured: Measurement;
-  /** The load that the reader requested. */
-  load: number;
-  guess?: Guess | undefined;
-  /** Whether the run includes an incident, whose victim is no bottleneck. */
-  hasIncident: boolean;
-  /** Whether an incident is selected but has not run yet. */
-  awaitsIncident: boolean;
-  failure: string | undefined;
-  /** Whether a newer result is pending. */
-  busy: boolean;
-  /** Suppresses screen-reader announcements during a ramp. */
-  quiet: boolean;
-  /** The limit as a sentence, once the reader has guessed. */
-  limit?: string | undefined;
-  /** Further collapsible sections. */
-  children: ComponentChildren;
-}
+import {
+  formatMs,
+  describeObjective,
+  formatShare,
+  summaryRows,
+  titleOf,
+  mainReadouts,
+  type Readout,
+} from './labels.ts';
+import { formatDollars, explainVerdict, guessFeedback, verdict, describeLimit } from './verdict.ts';
+import { PriceTable } from './price-table.tsx';
+import type { Lab } from '../use-lab.ts';
 
 /** Whether the objective is met, and the metrics behind that verdict. */
-export function ResultPanel({
-  design,
-  measured,
-  load,
-  guess,
-  hasIncident,
-  awaitsIncident,
-  failure,
-  busy,
-  quiet,
-  limit,
-  children,
-}: ResultPanelProps) {
-  const { goodput, latencyMs, errors, cost, met } = measured;
+export function ResultPanel({ lab }: { lab: Lab }) {
+  const { widget, currentStep, measured, question, hasIncident, failure, busy, ramping, own } = lab;
+  const { design, gives } = currentStep;
+  const { load, prices } = widget.state;
+  const { cost, met } = measured;
+  const guess = met && !hasIncident ? undefined : lab.guess;
+  const limit = question || ramping || hasIncident ? undefined : gives;
+  const forBuiltIn = own.running.length > 0 ? ' This limit is for the built-in code.' : '';
   return (
     <div class={busy ? 'lab-told is-busy' : 'lab-told'}>
-      <FigureSummary quiet={quiet || busy}>
+      <FigureSummary quiet={ramping || busy}>
         {failure !== undefined ? (
           <strong class="lab-missed">{failure}</strong>
         ) : (
           <>
-            {awaitsIncident && 'This run is without the incident. '}
+            {question === 'outcome' && 'This run is without the incident. '}
             {guessFeedback(design, measured, guess)}
             <strong class={met ? 'lab-met' : 'lab-missed'}>
               {hasIncident && !met ? 'The objective is missed.' : verdict(design, measured)}
@@ -62,9 +44,7 @@ export function ResultPanel({
       {failure === undefined && (
         <Readouts
           values={[
-            ['goodput', formatRate(goodput)],
-            ['p99', latencyMs.max > 0 ? formatMs(latencyMs.p99) : '–'],
-            ['error rate', formatShare(errors)],
+            ...mainReadouts(measured),
             ['monthly cost', formatDollars(cost)],
             ...dataReadouts(measured),
             ...(hasIncident ? delayReadouts(design, measured) : []),
@@ -74,7 +54,7 @@ export function ResultPanel({
       <p class="figure-key">
         Objective: {describeObjective(design.objective)}.{describeDataObjective(design, measured)}
       </p>
-      {limit && <p class="lab-limit">{limit}</p>}
+      {limit && <p class="lab-limit">{describeLimit(design, limit) + forBuiltIn}</p>}
       <div class="lab-more">
         {failure === undefined && (
           <details>
@@ -82,13 +62,15 @@ export function ResultPanel({
             <MetricsTable caption="Requests" rows={summaryRows(design, measured)} />
           </details>
         )}
-        {children}
+        <PriceTable
+          design={design}
+          changed={prices}
+          onChange={(changed) => widget.change({ prices: changed })}
+        />
       </div>
     </div>
   );
 }
-
-type Readout = readonly [name: string, value: string];
 
 /** What went wrong with the data, whether or not the objective allows it. */
 function dataReadouts({ data }: Measurement): Readout[] {

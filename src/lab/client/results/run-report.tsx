@@ -6,7 +6,7 @@ import type { Measurement } from '../../engine/measure.ts';
 import { symptomsOf } from '../../model/analysis/objective.ts';
 import type { Design } from '../../model/design.ts';
 import { Fold } from './fold.tsx';
-import { formatMs, formatRate, formatShare } from './labels.ts';
+import { mainReadouts } from './labels.ts';
 import { Overloads, type OverloadsProps } from './overload.tsx';
 import { Findings, RunMetrics } from './run-analysis.tsx';
 import { blameLabel, withoutStories } from './verdict.ts';
@@ -37,7 +37,7 @@ export function RunReport({ design, result, plots, hint, costWarningOf }: RunRep
       {result.moments.length > 0 && (
         <>
           {isAboutData && traces}
-          <MainMetrics result={result} />
+          <Readouts values={mainReadouts(result)} />
           {plots}
           {!isAboutData && traces}
           <Fold title="Metrics">
@@ -96,17 +96,5 @@ function Symptoms({ texts }: { texts: readonly string[] }) {
         </li>
       ))}
     </ul>
-  );
-}
-
-export function MainMetrics({ result: { goodput, latencyMs, errors } }: { result: Measurement }) {
-  return (
-    <Readouts
-      values={[
-        ['goodput', formatRate(goodput)],
-        ['p99', latencyMs.max > 0 ? formatMs(latencyMs.p99) : '–'],
-        ['error rate', formatShare(errors)],
-      ]}
-    />
   );
 }
