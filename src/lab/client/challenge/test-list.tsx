@@ -7,7 +7,6 @@ import type { Challenge, Scenario } from '../../challenge/schema.ts';
 import type { Measurement } from '../../engine/measure.ts';
 import type { Overload } from '../../model/overload.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
-import { RunPlots } from '../results/run-plots.tsx';
 import { RunReport } from '../results/run-report.tsx';
 import type { SubmissionOutcome } from './outcome.ts';
 import { describeOverspending } from './overspending.ts';
@@ -139,12 +138,9 @@ function TestReport(props: TestListProps): ComponentChildren {
       <InlineCode text={scenario.why} />
     </p>
   );
-  const plots = (
-    <RunPlots design={design} result={result} component={component} moment={moment} onMoment={setMoment} />
-  );
   const costWarningOf = (overload: Overload): string | undefined =>
     describeOverspending(challenge, design, overload, normalResult(props)?.parts);
-  const report = { design, result, plots, hint, costWarningOf };
+  const report = { design, result, component, moment, onMoment: setMoment, hint, costWarningOf };
   if (kit)
     return (
       <kit.ShownRecipe.Provider value={recipe}>

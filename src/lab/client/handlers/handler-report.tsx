@@ -14,6 +14,7 @@ import { lineLink, message } from './findings.tsx';
 import { RequestTimeView } from './request-time.tsx';
 import { StoryPanel } from './story/story-panel.tsx';
 import { Readouts } from '../../../figures/parts/readouts.tsx';
+import { RunPlots } from '../results/run-plots.tsx';
 
 interface HandlerReportProps extends RunReportProps {
   challenge: Challenge;
@@ -35,7 +36,7 @@ export function opensWithTrace(result: Measurement): boolean {
 
 /** The result of a run with handlers: the cause of a failure and its trace, with the rest folded. */
 export function HandlerReport(props: HandlerReportProps) {
-  const { design, result, plots, hint, costWarningOf } = props;
+  const { design, result, hint, costWarningOf } = props;
   const { stories = [], calls = [], log = [], advice, search } = result.handlers ?? {};
   const deciding = decidingStory(result);
   const others = stories.filter((story) => story !== deciding);
@@ -59,7 +60,7 @@ export function HandlerReport(props: HandlerReportProps) {
       ))}
       {hasTraffic && (
         <Fold title="Metrics">
-          {plots}
+          <RunPlots {...props} />
           <RunMetrics design={design} result={result}>
             <Findings design={design} result={result} heading="strong" />
             {calls.length > 0 && (

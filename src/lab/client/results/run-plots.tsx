@@ -12,9 +12,9 @@ import { formatMs, formatRate, titleOf } from './labels.ts';
 import { tellingMoment } from './verdict.ts';
 import './run-views.css';
 
-interface RunPlotsProps {
+export interface RunPlotsProps {
   design: Design;
-  result: SimulationResult | undefined;
+  result: SimulationResult;
   /** Whose backlog to plot. By default, the longest. */
   component: string | undefined;
   /** The index of the chosen interval, or undefined for the whole run. */
@@ -38,14 +38,14 @@ const compact = (value: number): string =>
 /** Goodput, latency, backlog, faults and harm to the data over time, with a scrubber that chooses an interval. */
 export function RunPlots({ design, result, component, moment, onMoment }: RunPlotsProps) {
   const [isPlaying, setPlaying] = useState(false);
-  const count = result?.moments.length ?? 0;
+  const count = result.moments.length;
   useEffect(() => {
     const next = moment === undefined ? 0 : moment + 1;
     if (next >= count) setPlaying(false);
     const timer = isPlaying && next < count ? setTimeout(onMoment, replayStepMs, next) : undefined;
     return () => clearTimeout(timer);
   }, [isPlaying, moment, count]);
-  if (!result || count === 0) return null;
+  if (count === 0) return null;
   const { moments, seconds, parts, happenings } = result;
   const chosen = moments[moment ?? -1];
   const ranked = Object.keys(parts).toSorted(
@@ -67,23 +67,30 @@ export function RunPlots({ design, result, component, moment, onMoment }: RunPlo
       one.label && one === happenings.find(({ label, atMs }) => label === one.label && atMs === one.atMs),
   );
 
+  const cursor: Mark[] = chosen ? [{ kind: 'rule', x: chosen.atMs / 1_000, hue: 'ink' }] : [];
+  const ticks = [0, seconds / 2, seconds];
+  const time: Axis = { name: '', min: 0, max: seconds, ticks, print: (at) => `${rounded(at)} s` };
+
+  /** A small plot over the length of the run. */
   const plot = (name: string, values: readonly Point[], marks: readonly Mark[] = filled(values)) => {
-    const cursor: Mark[] = chosen ? [{ kind: 'rule', x: chosen.atMs / 1_000, hue: 'ink' }] : [];
-    const faults = (max: number): Mark[] =>
-      events.map(({ atMs, forMs }): Mark => {
-        const from = atMs / 1_000;
-        const to = (atMs + (forMs ?? 0)) / 1_000;
-        return forMs
-          ? { kind: 'bars', bars: [[from, to, max]], hue: 'soft' }
-          : { kind: 'rule', x: from, hue: 'third', dash: true };
-      });
+    const peak = Math.max(...values.map(([, value]) => value));
+    const max = roundUp(Math.max(2, peak * 1.05));
+    const faults = events.map(({ atMs, forMs }): Mark => {
+      const from = atMs / 1_000;
+      const to = (atMs + (forMs ?? 0)) / 1_000;
+      return forMs
+        ? { kind: 'bars', bars: [[from, to, max]], hue: 'soft' }
+        : { kind: 'rule', x: from, hue: 'third', dash: true };
+    });
     return (
-      <TimePlot
+      <Plot
         key={name}
-        name={name}
-        seconds={seconds}
-        values={values}
-        marks={(max) => [...faults(max), ...cursor, ...marks]}
+        x={time}
+        y={{ name, min: 0, max, ticks: [0, Math.floor(max / 2), max], print: compact }}
+        height={3.5}
+        gutter={4}
+        says={`${name} over time. The peak is ${rounded(peak)}.`}
+        marks={[...faults, ...cursor, ...marks]}
       />
     );
   };
@@ -136,36 +143,6 @@ export function RunPlots({ design, result, component, moment, onMoment }: RunPlo
         <span>{words}</span>
       </p>
     </div>
-  );
-}
-
-interface TimePlotProps {
-  name: string;
-  seconds: number;
-  values: readonly Point[];
-  marks: (max: number) => Mark[];
-}
-
-/** A small plot over the length of a run. */
-function TimePlot({ name, seconds, values, marks }: TimePlotProps) {
-  const peak = Math.max(...values.map(([, value]) => value));
-  const max = roundUp(Math.max(2, peak * 1.05));
-  const x: Axis = {
-    name: '',
-    min: 0,
-    max: seconds,
-    ticks: [0, seconds / 2, seconds],
-    print: (time) => `${rounded(time)} s`,
-  };
-  return (
-    <Plot
-      x={x}
-      y={{ name, min: 0, max, ticks: [0, Math.floor(max / 2), max], print: compact }}
-      height={3.5}
-      gutter={4}
-      says={`${name} over time. The peak is ${rounded(peak)}.`}
-      marks={marks(max)}
-    />
   );
 }
 

@@ -4,23 +4,22 @@ import { counted } from '../../../figures/parts/quantity.ts';
 import { Readouts } from '../../../figures/parts/readouts.tsx';
 import type { Measurement } from '../../engine/measure.ts';
 import { symptomsOf } from '../../model/analysis/objective.ts';
-import type { Design } from '../../model/design.ts';
 import { Fold } from './fold.tsx';
 import { mainReadouts } from './labels.ts';
 import { Overloads, type OverloadsProps } from './overload.tsx';
 import { Findings, RunMetrics } from './run-analysis.tsx';
 import { blameLabel, withoutStories } from './verdict.ts';
+import { RunPlots, type RunPlotsProps } from './run-plots.tsx';
 
-export interface RunReportProps extends OverloadsProps {
-  design: Design;
+export interface RunReportProps extends OverloadsProps, RunPlotsProps {
   result: Measurement;
-  plots: ComponentChildren;
   /** The author's advice. It is general, so it follows what this run shows. */
   hint?: ComponentChildren;
 }
 
 /** The result of a run without handlers: the cause of a failure and the graphs, with the rest folded. */
-export function RunReport({ design, result, plots, hint, costWarningOf }: RunReportProps) {
+export function RunReport(props: RunReportProps) {
+  const { design, result, hint, costWarningOf } = props;
   const isAboutData = !result.met && blameLabel(result) === 'problem';
   const traces = (
     <Fold title="Traces" opens={isAboutData}>
@@ -38,7 +37,7 @@ export function RunReport({ design, result, plots, hint, costWarningOf }: RunRep
         <>
           {isAboutData && traces}
           <Readouts values={mainReadouts(result)} />
-          {plots}
+          <RunPlots {...props} />
           {!isAboutData && traces}
           <Fold title="Metrics">
             <RunMetrics design={design} result={result} />

@@ -11,7 +11,6 @@ import { appliesTo, type LabKata } from '../../../model/lab-kata.ts';
 import { LearnerCodePicker } from '../../learner-code-picker.tsx';
 import { LinkNotices } from '../../link-notices.tsx';
 import { PriceTable } from '../../results/price-table.tsx';
-import { RunPlots } from '../../results/run-plots.tsx';
 import { RunReport } from '../../results/run-report.tsx';
 import { explainVerdict, formatDollars, verdict } from '../../results/verdict.ts';
 import { useRun } from '../../runner/use-run.ts';
@@ -103,15 +102,9 @@ export function SheetEditor({ katas, first, helpUrl }: SheetEditorProps) {
         <RunReport
           design={design}
           result={measured}
-          plots={
-            <RunPlots
-              design={design}
-              result={measured}
-              component={selection?.to ?? selection?.id}
-              moment={moment}
-              onMoment={setMoment}
-            />
-          }
+          component={selection?.to ?? selection?.id}
+          moment={moment}
+          onMoment={setMoment}
         />
       )}
     </div>
