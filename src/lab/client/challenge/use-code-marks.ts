@@ -1,8 +1,8 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { LineMark } from '../handlers/code-lines.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import type { Panes } from '../editor/use-panes.ts';
 import type { OpenTest } from './use-open-test.ts';
+import type { CodePaneProps } from '../handlers/code-pane.tsx';
 
 interface CodeMarksInput {
   kit: HandlerKit | undefined;
@@ -14,12 +14,7 @@ interface CodeMarksInput {
 }
 
 interface CodeMarks {
-  /** Props of the code pane. */
-  marks: {
-    mark: LineMark | undefined;
-    current: { line: number | undefined } | undefined;
-    jump: { line: number } | undefined;
-  };
+  marks: Pick<CodePaneProps, 'mark' | 'current' | 'jump'>;
   onStep: (line: number | undefined) => void;
   /** Handles a click on any link to a line. */
   followLink: (event: MouseEvent) => void;

@@ -30,7 +30,8 @@ interface DiagramProps {
 }
 
 /** A design as boxes and arrows. Requests move along the arrows, and each box fills up with its utilisation. */
-export function Diagram({ design, layout, load, measured, isOwn, label, picked, onPick }: DiagramProps) {
+export function Diagram(props: DiagramProps) {
+  const { design, layout, measured, label, picked, onPick } = props;
   const { width, height, boxWidth, positions, edges } = layout;
   return (
     <div class="lab-picture" style={{ width: `${String(width)}px`, height: `${String(height)}px` }}>
@@ -65,16 +66,7 @@ export function Diagram({ design, layout, load, measured, isOwn, label, picked, 
             width: `${String(boxWidth)}px`,
             height: `${String(boxSize.height)}px`,
           };
-          const box = (
-            <Box
-              component={component}
-              title={titleOf(design, id)}
-              state={load === undefined ? '' : statusLabel(component, measured?.parts[id], load)}
-              utilisation={hasCores(component.kind) ? (measured?.parts[id]?.busy ?? 0) : 0}
-              blame={id === measured?.gives?.part ? blameLabel(measured) : undefined}
-              own={isOwn?.(component) ?? false}
-            />
-          );
+          const box = <Box {...props} id={id} component={component} />;
           return (
             <li key={id} style={style}>
               {onPick ? (
@@ -113,17 +105,11 @@ function Backlog({ length }: { length: number }) {
   );
 }
 
-interface BoxProps {
-  component: Component;
-  title: string;
-  state: string;
-  utilisation: number;
-  /** Set if the run blames this component. */
-  blame: string | undefined;
-  own: boolean;
-}
-
-function Box({ component, title, state, utilisation, blame, own }: BoxProps) {
+function Box(props: DiagramProps & { id: string; component: Component }) {
+  const { design, load, measured, isOwn, id, component } = props;
+  const state = load === undefined ? '' : statusLabel(component, measured?.parts[id], load);
+  const utilisation = hasCores(component.kind) ? (measured?.parts[id]?.busy ?? 0) : 0;
+  const blame = id === measured?.gives?.part ? blameLabel(measured) : undefined;
   const count = machineCount(component);
   const classes = [
     'lab-part',
@@ -135,7 +121,7 @@ function Box({ component, title, state, utilisation, blame, own }: BoxProps) {
     <span class={classes.filter(Boolean).join(' ')}>
       <i style={{ '--busy': `${String(Math.round(Math.min(1, utilisation) * 100))}%` }} aria-hidden="true" />
       <KindIcon kind={component.kind} />
-      <strong>{title}</strong>
+      <strong>{titleOf(design, id)}</strong>
       {(state || count > 1 || blame) && (
         <small>
           {[count > 1 && `×${exact(count)}`, state].filter(Boolean).join(' · ')}
@@ -148,7 +134,7 @@ function Box({ component, title, state, utilisation, blame, own }: BoxProps) {
           )}
         </small>
       )}
-      {own && <small class="lab-own">your code</small>}
+      {isOwn?.(component) && <small class="lab-own">your code</small>}
     </span>
   );
 }

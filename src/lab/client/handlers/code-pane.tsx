@@ -23,7 +23,7 @@ import type { DesignUndo } from '../challenge/design-undo.ts';
 import type { LineMark } from './code-lines.ts';
 import { explainTypeError } from './type-errors.ts';
 
-interface CodePaneProps {
+export interface CodePaneProps {
   challenge: Challenge;
   parts: Parts;
   /** Undefined until storage has been read. */

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { counted, exact } from '../../../figures/parts/quantity.ts';
 import { describeActivity } from '../../model/analysis/blame.ts';
 import type { Design } from '../../model/design.ts';
-import type { DataResult, TimeBreakdown, WriteStory, TimelineEntry } from '../../model/findings.ts';
+import type { DataResult, WriteStory, TimelineEntry } from '../../model/findings.ts';
 import type { SimulationResult } from '../../model/result.ts';
 import { formatMs, formatShare, summaryRows } from './labels.ts';
 import { MetricsTable, ColumnHeads, type MetricRow } from './metrics-table.tsx';
@@ -36,36 +36,28 @@ export function RunMetrics({ design, result, children }: RunMetricsProps) {
   );
 }
 
-/** The element for a title. A figure uses `strong`, to stay out of its page's outline. */
-type Heading = 'h3' | 'strong';
-
-/** The writes that went wrong, where failed and slow requests spent their time, and the events of a run. */
-export function Findings({
-  design,
-  result,
-  heading,
-}: {
+interface FindingsProps {
   design: Design;
   result: SimulationResult;
-  heading: Heading;
-}) {
-  const { explanation, happenings } = result;
+  /** The element for a title. A figure uses `strong`, to stay out of its page's outline. */
+  heading: 'h3' | 'strong';
+}
+
+/** The writes that went wrong, where failed and slow requests spent their time, and the events of a run. */
+export function Findings(props: FindingsProps) {
+  const { result, heading } = props;
   const story = (problem: WriteStory['problem']) => {
-    const found = explanation.stories.find((each) => each.problem === problem);
-    return (
-      found && (
-        <Steps heading={heading} title={storyTitles[problem]} detail={found.operation} steps={found.steps} />
-      )
-    );
+    const found = result.explanation.stories.find((each) => each.problem === problem);
+    return found && <Steps {...found} heading={heading} title={storyTitles[problem]} />;
   };
   return (
     <>
       {story('lost')}
       {story('duplicate')}
-      <TimeSpent heading={heading} design={design} group="failed" breakdown={explanation.failed} />
-      <TimeSpent heading={heading} design={design} group="slow" breakdown={explanation.slow} />
+      <TimeSpent {...props} group="failed" />
+      <TimeSpent {...props} group="slow" />
       {story('stale')}
-      <Steps heading={heading} title="Events" steps={happenings} />
+      <Steps heading={heading} title="Events" steps={result.happenings} />
     </>
   );
 }
@@ -76,23 +68,19 @@ const storyTitles: Record<WriteStory['problem'], string> = {
   duplicate: 'A duplicate write, step by step',
 };
 
-function Steps({
-  heading: Title,
-  title,
-  detail,
-  steps,
-}: {
-  heading: Heading;
+interface StepsProps extends Pick<FindingsProps, 'heading'> {
   title: string;
-  detail?: string | undefined;
+  operation?: string;
   steps: readonly TimelineEntry[];
-}) {
+}
+
+function Steps({ heading: Title, title, operation, steps }: StepsProps) {
   if (steps.length === 0) return null;
   return (
     <section>
       <Title>
         {title}
-        {detail !== undefined && ` (${detail})`}
+        {operation !== undefined && ` (${operation})`}
       </Title>
       <ol class="run-steps" aria-label={title}>
         {steps.map(({ atMs, text }, index) => (
@@ -109,17 +97,8 @@ function Steps({
 /** Smaller shares of the time are not listed. */
 const minShare = 0.01;
 
-function TimeSpent({
-  heading: Title,
-  design,
-  group,
-  breakdown,
-}: {
-  heading: Heading;
-  design: Design;
-  group: 'failed' | 'slow';
-  breakdown: TimeBreakdown;
-}) {
+function TimeSpent({ heading: Title, design, result, group }: FindingsProps & { group: 'failed' | 'slow' }) {
+  const breakdown = result.explanation[group];
   const spans = breakdown.spans.filter(({ share }) => share >= minShare);
   if (breakdown.requests === 0 || spans.length === 0) return null;
   return (

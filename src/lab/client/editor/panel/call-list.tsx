@@ -125,19 +125,8 @@ export function CallList({ editing, id, to }: CallListProps) {
   );
 }
 
-interface CallFieldsProps {
-  editing: Editing;
-  id: string;
-  index: number;
-  call: Call;
-}
-
-function CallFields({
-  editing: { sheet, design, restriction, apply, reject, code },
-  id,
-  index,
-  call,
-}: CallFieldsProps) {
+function CallFields({ editing, id, index, call }: CallListProps & { index: number; call: Call }) {
+  const { sheet, design, restriction, apply, reject, code } = editing;
   const calls = callsOf(sheet.parts[id]);
   const change = (settings: Written): void => {
     const next = calls.map((each, position) => (position === index ? patched(each, settings) : each));
