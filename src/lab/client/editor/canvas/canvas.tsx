@@ -2,22 +2,14 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { loadWithRetry } from '../../../../shared/browser/loading/load-with-retry.ts';
 import { IconButton } from '../controls.tsx';
-import type { Position } from '../sheet/sheet-link.ts';
-import type { Editing } from '../editing.ts';
 import type { DiagramPaper } from './diagram-paper.ts';
-import type { Drawing } from './drawing.ts';
 import { handleClipboard, handleKey, type KeyContext } from './keys.ts';
 import './canvas.css';
 
-interface CanvasProps {
-  drawing: Drawing;
-  editing: Editing;
+interface CanvasProps extends Omit<KeyContext, 'paper'> {
   /** Undefined until the diagram library has loaded. */
   paper: DiagramPaper | undefined;
   onLoad: (paper: DiagramPaper) => void;
-  onJump: KeyContext['onJump'];
-  /** Starts to edit a name or a note, or a new note at a point. */
-  onWrite: (target?: string | Position) => void;
   /** Shown over the diagram. */
   children: ComponentChildren;
 }
@@ -36,17 +28,7 @@ export function Canvas(props: CanvasProps) {
     const load = () => import('./diagram-paper.ts');
     void loadWithRetry('The diagram', load, setLoadError, lifetime.signal).then((loaded) => {
       if (!loaded || !host.current) return;
-      const created = loaded.createDiagramPaper(host.current, {
-        select: (selection) => latest.current.editing.select(selection),
-        selectGroup: (ids) => latest.current.editing.selectGroup(ids),
-        write: (target) => latest.current.onWrite(target),
-        connect: (from, to) => latest.current.editing.connect(from, to),
-        pressHandle: (id) => {
-          latest.current.editing.select({ id });
-          latest.current.editing.announce({ text: 'To connect, drag the + onto another component.' });
-        },
-        move: (id, target) => latest.current.editing.move(id, target),
-      });
+      const created = loaded.createDiagramPaper(host.current, () => latest.current);
       const onClipboard = (event: ClipboardEvent): void =>
         handleClipboard(event, { ...latest.current, paper: created });
       for (const type of ['copy', 'cut', 'paste'] as const)

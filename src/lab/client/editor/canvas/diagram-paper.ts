@@ -17,18 +17,13 @@ import {
   smoothSteps,
 } from './shapes.ts';
 import { createViewport, type Viewport } from './viewport.ts';
+import type { Editing } from '../editing.ts';
 
-/** The learner's gestures. The paper changes nothing itself: it shows the next drawing. */
-export interface Gestures {
-  select: (selection: Selection | undefined) => void;
-  selectGroup: (ids: readonly string[]) => void;
-  /** A double click on a component or note, or on the background. */
-  write: (target: string | Position) => void;
-  connect: (from: string, to: string) => void;
-  /** A click on the handle from which connections are dragged. */
-  pressHandle: (id: string) => void;
-  /** `over` is the connection on which an unconnected component was dropped. */
-  move: (id: string, target: DropTarget) => void;
+/** What the learner's gestures act on. The paper changes nothing itself: it shows the next drawing. */
+export interface CanvasHost {
+  editing: Editing;
+  /** Starts to edit a name or a note, or a new note at a point; by default, a new note. */
+  onWrite: (target?: string | Position) => void;
 }
 
 export interface DiagramPaper extends Viewport {
@@ -53,7 +48,8 @@ const clickTolerance = 6;
 const selectionOf = (cell: dia.Cell | undefined): Selection | undefined =>
   cell?.get('selection') as Selection | undefined;
 
-export function createDiagramPaper(host: HTMLElement, gestures: Gestures): DiagramPaper {
+export function createDiagramPaper(host: HTMLElement, latest: () => CanvasHost): DiagramPaper {
+  const editing = (): Editing => latest().editing;
   const graph = new dia.Graph();
   let shown: Parameters<DiagramPaper['show']> | undefined;
   const paper = new dia.Paper({
@@ -194,18 +190,18 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
       if (area.width + area.height <= clickTolerance) return;
       const ids = graph.findElementsInArea(area).map(({ id }) => String(id));
       // After the click that JointJS reports for a quick drag.
-      queueMicrotask(() => gestures.selectGroup(event.shiftKey ? [...new Set([...before, ...ids])] : ids));
+      queueMicrotask(() => editing().selectGroup(event.shiftKey ? [...new Set([...before, ...ids])] : ids));
     });
     const before = group();
   });
-  paper.on('blank:pointerclick', ({ shiftKey }) => shiftKey || gestures.select(undefined));
-  paper.on('blank:pointerdblclick', (_event, x, y) => gestures.write([x, y]));
-  paper.on('element:pointerdblclick', ({ model }) => gestures.write(String(model.id)));
+  paper.on('blank:pointerclick', ({ shiftKey }) => shiftKey || editing().select(undefined));
+  paper.on('blank:pointerdblclick', (_event, x, y) => latest().onWrite([x, y]));
+  paper.on('element:pointerdblclick', ({ model }) => latest().onWrite(String(model.id)));
   paper.on('cell:pointerclick', ({ model }, { shiftKey }) => {
     const selection = selectionOf(model);
     if (!selection) return;
-    if (shiftKey && model.isElement()) gestures.selectGroup(toggled(group(), selection.id));
-    else gestures.select(selection);
+    if (shiftKey && model.isElement()) editing().selectGroup(toggled(group(), selection.id));
+    else editing().select(selection);
     focus(selection);
   });
   paper.on('element:pointerdown element:magnet:pointerdown', ({ model }: dia.ElementView) => {
@@ -228,9 +224,9 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
         const position = alignedWithOthers(model.getBBox().center(), [model, ...followers(model)]);
         const over = selectionOf(insertionAt(model));
         if (!over) viewport.hold();
-        gestures.move(id, { position, over });
+        editing().move(id, { position, over });
         // The next key acts on what was moved. On a phone, a selection would open the settings.
-        if (!group().includes(id) && !type.startsWith('touch')) gestures.select({ id });
+        if (!group().includes(id) && !type.startsWith('touch')) editing().select({ id });
       }
       highlight(undefined);
       isDragging = false;
@@ -238,9 +234,12 @@ export function createDiagramPaper(host: HTMLElement, gestures: Gestures): Diagr
       requestAnimationFrame(() => shown && !lifetime.signal.aborted && show(...shown));
     },
   );
-  paper.on('element:magnet:pointerclick', ({ model }) => gestures.pressHandle(String(model.id)));
+  paper.on('element:magnet:pointerclick', ({ model }) => {
+    editing().select({ id: String(model.id) });
+    editing().announce({ text: 'To connect, drag the + onto another component.' });
+  });
   paper.on('link:connect', ({ model }) =>
-    gestures.connect(String(model.source().id), String(model.target().id)),
+    editing().connect(String(model.source().id), String(model.target().id)),
   );
 
   return {

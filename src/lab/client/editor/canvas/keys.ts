@@ -1,23 +1,19 @@
-import type { Editing } from '../editing.ts';
 import { countGroup } from '../group-edits.ts';
 import { keyOf, toggled, type Selection } from '../selection.ts';
 import { isNote } from '../sheet/notes.ts';
-import type { DiagramPaper } from './diagram-paper.ts';
+import type { CanvasHost, DiagramPaper } from './diagram-paper.ts';
 import type { Drawing } from './drawing.ts';
 
 type JumpTarget = 'settings' | 'calls' | 'palette';
 
-export interface KeyContext {
+export interface KeyContext extends CanvasHost {
   drawing: Drawing;
-  editing: Editing;
   paper: DiagramPaper;
   /** Moves the focus to another part of the editor. */
   onJump: (to: JumpTarget) => void;
-  /** Starts to edit a name or a note; by default, a new note. */
-  onWrite: (id?: string) => void;
 }
 
-const arrowKeys: Record<string, readonly [dx: number, dy: number]> = {
+export const arrowKeys: Record<string, readonly [dx: number, dy: number]> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
   ArrowUp: [0, -1],
