@@ -99,7 +99,6 @@ export function ChallengeWorkspace(props: ChallengeWorkspaceProps) {
     handlers,
     own,
     submission,
-    outcome,
     isSubmitted,
     isLoading,
     onDemand: saved.recordDemand,

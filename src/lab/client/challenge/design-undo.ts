@@ -21,11 +21,7 @@ export interface DesignUndo extends UndoActions {
   directionTo: (handlers: string) => UndoDirection | undefined;
 }
 
-export function createDesignUndo(
-  first: ShownDesign,
-  restore: (design: ShownDesign) => void,
-  now: () => number = Date.now,
-): DesignUndo {
+export function createDesignUndo(first: ShownDesign, restore: (design: ShownDesign) => void): DesignUndo {
   const history = createUndoHistory(first);
   const canStep = { undo: signal(false), redo: signal(false) };
   let lastStep: { direction: UndoDirection; handlers: string } | undefined;
@@ -59,8 +55,8 @@ export function createDesignUndo(
       publish();
     },
     recordTyping(handlers, direction) {
-      if (now() - lastTypedAt >= undoPauseMs) pauses += 1;
-      lastTypedAt = now();
+      if (Date.now() - lastTypedAt >= undoPauseMs) pauses += 1;
+      lastTypedAt = Date.now();
       lastStep = undefined;
       if (direction) history.follow(direction, 'handlers', handlers);
       else history.record({ handlers }, `typing ${String(pauses)}`);

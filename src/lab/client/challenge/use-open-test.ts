@@ -13,7 +13,6 @@ import type { PriceOverride } from '../knobs.ts';
 import { useRun, type MeasurementState } from '../runner/use-run.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 import { sizeProblem, withPhysics } from './challenge-sheet.ts';
-import type { SubmissionOutcome } from './outcome.ts';
 import type { ChallengePage } from './page-data.ts';
 import { useDemand } from './use-demand.ts';
 import type { SavedDesign } from './use-saved-design.ts';
@@ -27,7 +26,6 @@ interface OpenTestInput {
   handlers: string | undefined;
   own: LearnerKatas;
   submission: ChallengeSubmission | undefined;
-  outcome: SubmissionOutcome;
   /** Whether the design on the canvas is that of the submission. */
   isSubmitted: boolean;
   isLoading: boolean;
@@ -61,7 +59,7 @@ export interface OpenTest {
  * is quick, so the test runs again after every edit.
  */
 export function useOpenTest(input: OpenTestInput): OpenTest {
-  const { page, sheet, inspection, handlers, own, submission, outcome, isSubmitted } = input;
+  const { page, sheet, inspection, handlers, own, submission, isSubmitted } = input;
   const { challenge } = page;
   const hasHandlers = challenge.handlers !== undefined;
   const problem = useMemo(() => findProblem(input), [sheet, handlers]);
@@ -78,7 +76,8 @@ export function useOpenTest(input: OpenTestInput): OpenTest {
   useLayoutEffect(() => setMoment(undefined), [scenario.id, isExpanded, submission?.verdict]);
 
   const judged = submission?.finished.find(({ id }) => id === scenario.id);
-  const isCovered = isSubmitted && (judged !== undefined || outcome.kind === 'running');
+  const isJudging = submission !== undefined && !submission.verdict;
+  const isCovered = isSubmitted && (judged !== undefined || isJudging);
   const isLive = !hasHandlers && !isCovered;
   const tested = isLive || !submission ? sheet : submission.sheet;
   const config = useMemo(() => {

@@ -1,6 +1,6 @@
 /** How a new component is connected, and where it goes. */
 import { hasRoom, placeBetween } from './canvas/placement.ts';
-import type { DropTarget, Selection } from './selection.ts';
+import type { DropTarget } from './selection.ts';
 import { callsOf, type SheetParts } from './sheet/edit.ts';
 import type { Position, Positions, Sheet } from './sheet/sheet-link.ts';
 import { callersOf, type attach, type insert } from './sheet/wiring.ts';
@@ -25,23 +25,14 @@ export function addComponent(
   if (position && !over)
     return { parts: attachNearby(parts, id, position, surroundings), layout: { ...others, [id]: position } };
 
-  const wired = wireTo(parts, id, over, wiring);
+  const wired =
+    over?.to === undefined ? wiring.attach(parts, id, over?.id) : wiring.insert(parts, id, over.id, over.to);
   if (!isPlacedByHand) return { parts: wired, layout: undefined };
   if (position && hasRoom(position, Object.values(others)))
     return { parts: wired, layout: { ...others, [id]: position } };
   const [caller] = callersOf(wired, id);
   const [call] = callsOf(wired[id]);
   return { parts: wired, layout: caller && call ? placeBetween(others, id, caller, call.to) : others };
-}
-
-function wireTo(
-  parts: SheetParts,
-  id: string,
-  over: Selection | undefined,
-  wiring: Surroundings['wiring'],
-): SheetParts {
-  if (over?.to === undefined) return wiring.attach(parts, id, over?.id);
-  return wiring.insert(parts, id, over.id, over.to);
 }
 
 /** Prefers the nearest service. If the rules allow no connection at all, the component stays unconnected. */

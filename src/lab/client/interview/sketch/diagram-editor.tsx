@@ -19,18 +19,13 @@ interface DiagramEditorProps {
   onChange: (diagram: SketchDiagram) => void;
 }
 
-interface Selection extends Target {
-  /** Whether the field for its label takes the focus. */
-  isOpen?: boolean;
-}
-
 const maxLabelLength = 120;
 
 /** The editor for the boxes and arrows of a sketch. */
 export function DiagramEditor({ diagram, onChange }: DiagramEditorProps) {
   const canvas = useRef<HTMLDivElement>(null);
   const labelField = useRef<HTMLInputElement>(null);
-  const [selection, select] = useState<Selection>();
+  const [selection, select] = useState<Target>();
   // Undo or another tab may have removed it.
   const item = itemsOf(diagram).find(({ id }) => id === selection?.id);
   const source = selection?.isHandle ? item : undefined;
@@ -68,7 +63,7 @@ export function DiagramEditor({ diagram, onChange }: DiagramEditorProps) {
     // A phone's keyboard would cover the diagram after every arrow.
     select({ id, isOpen: !matchMedia('(pointer: coarse)').matches });
   };
-  const press = (target: Selection): void => {
+  const press = (target: Target): void => {
     if (!source || !isBox(target.id)) select(target);
     else if (target.isHandle && target.id === source.id) select(undefined);
     else connect(source.id, target.id);
@@ -132,7 +127,6 @@ export function DiagramEditor({ diagram, onChange }: DiagramEditorProps) {
             pane={pane}
             selected={selection}
             onPress={press}
-            onOpen={(target) => press({ ...target, isOpen: true })}
             onConnect={connect}
             onRemove={remove}
             onChange={onChange}

@@ -9,6 +9,8 @@ import { boundsOf, layOutSketch, moveItem, type Bounds, type SketchLayout } from
 export interface Target {
   id: string;
   isHandle?: boolean;
+  /** Whether the field for its label takes the focus, as after Enter or a double click. */
+  isOpen?: boolean;
 }
 
 interface SketchCanvasProps {
@@ -17,8 +19,6 @@ interface SketchCanvasProps {
   pane: Size | undefined;
   selected: Target | undefined;
   onPress: (target: Target) => void;
-  /** Enter or a double click. */
-  onOpen: (target: Target) => void;
   onConnect: (from: string, to: string) => void;
   onRemove: (id: string) => void;
   onChange: (diagram: SketchDiagram) => void;
@@ -80,7 +80,7 @@ export function SketchCanvas(props: SketchCanvasProps) {
     const { key } = event;
     const move = keyMoves[key];
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (key === 'Enter') props.onOpen(target);
+    if (key === 'Enter') props.onPress({ ...target, isOpen: true });
     else if (key === ' ') props.onPress(target);
     else if (key === 'Delete' || key === 'Backspace') props.onRemove(target.id);
     else if (move) onChange(moveItem(diagram, layout, target.id, move));
@@ -97,7 +97,7 @@ export function SketchCanvas(props: SketchCanvasProps) {
       'aria-label': target.isHandle ? `Draw an arrow from ${name}` : name,
       'aria-pressed': isSelected,
       onKeyDown: (event) => handleKey(event, target),
-      onDblClick: () => props.onOpen(target),
+      onDblClick: () => props.onPress({ ...target, isOpen: true }),
       onClick(event) {
         event.stopPropagation();
         if (!hasDragged.current) props.onPress(target);

@@ -62,7 +62,6 @@ export function Whiteboard({ board, children }: { board: Board; children: Compon
     onDemand: undefined,
     own: noKatas,
     submission,
-    outcome,
     isSubmitted,
     isLoading: false,
   });
