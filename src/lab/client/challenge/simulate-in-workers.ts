@@ -4,7 +4,7 @@ import { createPool } from '../../../shared/domain/concurrency.ts';
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
 import { runAndDiagnose } from '../runner/diagnose.ts';
 import { runInSandbox } from '../runner/sandbox-runner.ts';
-import { createWorkerRunner } from '../runner/worker-runner.ts';
+import { createWorkerRunner, loadWorker } from '../runner/worker-runner.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 
 /** More Workers than this would rarely have a scenario to run. */
@@ -14,10 +14,11 @@ const maxWorkers = 4;
 const timeoutMs = 120_000;
 
 /**
- * Returns a function that makes a `Simulate` for one submission. Runs are spread over the device's cores, and the Workers
- * stay warm for the next submission. Call it after `loadWorker`, and after `loadSandbox` if the learner's code runs.
+ * Loads a function that makes a `Simulate` for one submission. Runs are spread over the device's cores, and the Workers
+ * stay warm for the next submission. Call `loadSandbox` too if the learner's code runs.
  */
-export function createSimulator(): (katas?: LearnerKatas['running']) => Simulate<Measurement> {
+export async function loadSimulator(): Promise<(katas?: LearnerKatas['running']) => Simulate<Measurement>> {
+  await loadWorker();
   const withWorker = createPool(Math.min(maxWorkers, navigator.hardwareConcurrency), () =>
     createWorkerRunner<RunConfig, Measurement>('this scenario takes too long on this device.', timeoutMs),
   );

@@ -9,9 +9,8 @@ import type { Measurement } from '../../engine/measure.ts';
 import { mayLackCapacity, withoutBlame } from '../../model/analysis/capacity.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import { loadSandbox } from '../runner/sandbox-runner.ts';
-import { loadWorker } from '../runner/worker-runner.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
-import { createSimulator } from './simulate-in-workers.ts';
+import { loadSimulator } from './simulate-in-workers.ts';
 import type { SavedDesign } from './use-saved-design.ts';
 import type { ChallengeSubmission } from './use-submission.ts';
 
@@ -30,10 +29,7 @@ interface DemandInput {
 const explainedResults = new WeakMap<Measurement, Measurement>();
 
 /** It has its own Workers, so that a submission never waits for one. */
-const loadSimulator = once(async () => {
-  await loadWorker();
-  return createSimulator();
-});
+const loadOwnSimulator = once(loadSimulator);
 
 /** The verdict on a test of the submission, with its overloads as soon as they are known. */
 export function useDemand(
@@ -79,7 +75,7 @@ async function addDemand(
   const run = submission && submittedRun(challenge, submission.sheet, scenario);
   if (!run) return measured;
   if (!kit && own.running?.length) await loadSandbox();
-  const simulate = kit ? await kit.loadRunner() : (await loadSimulator())(own.running);
+  const simulate = kit ? await kit.loadRunner() : (await loadOwnSimulator())(own.running);
   const result = await simulate({ ...run, measured }, signal);
   return 'failure' in result ? measured : result;
 }

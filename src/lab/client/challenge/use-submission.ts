@@ -10,12 +10,11 @@ import type { Scenario } from '../../challenge/schema.ts';
 import type { Measurement, RunConfig } from '../../engine/measure.ts';
 import type { Sheet } from '../editor/sheet/sheet-link.ts';
 import { loadSandbox } from '../runner/sandbox-runner.ts';
-import { loadWorker } from '../runner/worker-runner.ts';
 import type { HandlerKit } from '../handlers/kit.ts';
 import type { LearnerKatas } from '../use-learner-katas.ts';
 import { sizeProblem } from './challenge-sheet.ts';
 import type { ChallengePage } from './page-data.ts';
-import { createSimulator } from './simulate-in-workers.ts';
+import { loadSimulator } from './simulate-in-workers.ts';
 import { failedTitles, packVerdict, unpackVerdict, type JudgedDesign } from './stored-verdict.ts';
 import type { SavedDesign } from './use-saved-design.ts';
 
@@ -96,9 +95,11 @@ export function useSubmission(
   const prepare = useMemo(
     () =>
       once(async () => {
-        const loads = [unsealScenarios(page), kit?.loadRunner()] as const;
-        const [hidden, play] = await Promise.all([...loads, kit ?? loadWorker()]);
-        if (!play) return { hidden, simulatorFor: createSimulator() };
+        if (!kit) {
+          const [hidden, simulatorFor] = await Promise.all([unsealScenarios(page), loadSimulator()]);
+          return { hidden, simulatorFor };
+        }
+        const [hidden, play] = await Promise.all([unsealScenarios(page), kit.loadRunner()]);
         const report =
           ({ program }: RunConfig) =>
           (share: number): void => {

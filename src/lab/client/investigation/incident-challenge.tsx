@@ -2,15 +2,12 @@ import { useState } from 'preact/hooks';
 import { InlineCode } from '../../../shared/ui/inline-code.tsx';
 import { Button } from '../../../figures/parts/button.tsx';
 import { acceptedComponents, refuteDiagnosis, type Diagnosis } from '../../challenge/investigation.ts';
-import type { Simulate } from '../../challenge/judge.ts';
 import type { Incident, Scenario } from '../../challenge/schema.ts';
-import type { Measurement } from '../../engine/measure.ts';
 import type { Design } from '../../model/design.ts';
 import { ChallengeEditor, type ChallengeEditorProps } from '../challenge/challenge-editor.tsx';
 import type { InvestigationProps } from '../challenge/page-data.ts';
-import { createSimulator } from '../challenge/simulate-in-workers.ts';
+import { loadSimulator } from '../challenge/simulate-in-workers.ts';
 import { titleOf } from '../results/labels.ts';
-import { loadWorker } from '../runner/worker-runner.ts';
 import { Dashboard } from './dashboard.tsx';
 import { AnswerNote, Choices, InvestigationPage, Outcome } from './investigation-page.tsx';
 
@@ -19,15 +16,9 @@ export function IncidentChallenge(props: ChallengeEditorProps) {
   return <ChallengeEditor {...props} Investigation={IncidentPage} />;
 }
 
-async function loadSimulator(): Promise<Simulate<Measurement>> {
-  await loadWorker();
-  const withKatas = createSimulator();
-  return withKatas(undefined);
-}
-
 function IncidentPage(props: InvestigationProps) {
   return (
-    <InvestigationPage {...props} loadSimulator={loadSimulator}>
+    <InvestigationPage {...props} loadSimulator={() => loadSimulator().then((withKatas) => withKatas())}>
       {({ scenario, design, result }) => (
         <>
           <Dashboard challenge={props.page.challenge} design={design} result={result} />
