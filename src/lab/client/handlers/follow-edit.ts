@@ -9,6 +9,7 @@ import { hasClient, hasRole, isPassedThrough } from '../../model/kinds.ts';
 import type { Tables } from '../../model/tables.ts';
 import type { CodeEffect } from '../editor/editing.ts';
 import { CodeNames } from './code-names.ts';
+import { reachable } from '../../../shared/domain/reachable.ts';
 
 const maxListedLines = 5;
 
@@ -52,20 +53,16 @@ function lostComponents(before: Design, after: Design): LostName[] {
   const calledAfter = callableIds(after);
   return Object.keys(before.parts)
     .filter((id) => hasClient(before.parts[id]?.kind))
-    .filter((id) => !after.parts[id] || (calledBefore.has(id) && !calledAfter.has(id)))
+    .filter((id) => !after.parts[id] || (calledBefore.includes(id) && !calledAfter.includes(id)))
     .map((id) => ({ kind: 'component', name: codeName(id) }));
 }
 
-function callableIds({ parts }: Design): Set<string> {
-  const runners = Object.values(parts).filter(({ kind }) => hasRole(kind, 'compute'));
-  const ids = new Set(runners.flatMap(({ calls }) => calls.map(({ to }) => to)));
-  // The loop also visits the IDs that it adds.
-  for (const id of ids) {
-    const part = parts[id];
-    if (!part || !isPassedThrough(part.kind)) continue;
-    for (const { to } of part.calls) ids.add(to);
-  }
-  return ids;
+function callableIds({ parts }: Design): string[] {
+  const calleesOf = (id: string): string[] => parts[id]?.calls.map(({ to }) => to) ?? [];
+  const runners = Object.keys(parts).filter((id) => hasRole(parts[id]?.kind, 'compute'));
+  return reachable(runners.flatMap(calleesOf), (id) =>
+    isPassedThrough(parts[id]?.kind) ? calleesOf(id) : [],
+  );
 }
 
 function lostTablesAndColumns(before: Design, after: Design): LostName[] {

@@ -8,6 +8,7 @@ import { readNotes } from './notes.ts';
 import { salvageSheet } from './salvage.ts';
 import { firstProblem, inspectSheet } from './inspect.ts';
 import { encodeSheet, decodeSheetText, type Positions, type Sheet } from './sheet-link.ts';
+import { orUndefined } from '../../../../shared/domain/or-undefined.ts';
 
 const maxTextLength = 100_000;
 const maxCoordinate = 100_000;
@@ -39,7 +40,8 @@ export function recoverSheet(text: string): ReturnType<typeof salvageSheet> | un
 
 function uncheckedSheet(text: string): Sheet {
   if (text.length > maxTextLength) throw new Error('This text is too long to be a design.');
-  const found = parse(text);
+  const found = orUndefined((): unknown => JSON.parse(text.trim())); // `trim` also removes a byte-order mark
+  if (found === undefined) throw new Error('This is not a design: the text is not JSON.');
   if (!isRecord(found) || !isRecord(found.parts)) throw new Error('This is not a design: it has no “parts”.');
   const { title, parts, objective, incidents } = found;
   return {
@@ -49,14 +51,6 @@ function uncheckedSheet(text: string): Sheet {
     ...(incidents !== undefined && { incidents: incidents as Sheet['incidents'] }),
     ...readCanvas(found),
   };
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text.trim()); // `trim` also removes a byte-order mark
-  } catch {
-    throw new Error('This is not a design: the text is not JSON.');
-  }
 }
 
 /** The notes and positions of a design file. Invalid ones are dropped without a message. */
@@ -88,13 +82,7 @@ export const emptySheet: Sheet = {
 const sheetKnob: PartialKnob<Sheet> = {
   start: emptySheet,
   holds: (value): value is Sheet => isRecord(value) && isRecord(value.parts),
-  read: (encoded) => {
-    try {
-      return parseSheet(decodeSheetText(encoded) ?? '');
-    } catch {
-      return undefined;
-    }
-  },
+  read: (encoded) => orUndefined(() => parseSheet(decodeSheetText(encoded) ?? '')),
   tell: encodeSheet,
   salvage: (encoded) => recoverSheet(decodeSheetText(encoded) ?? ''),
 };
