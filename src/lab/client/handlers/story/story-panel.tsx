@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Challenge } from '../../../challenge/schema.ts';
 import type { Measurement } from '../../../engine/measure.ts';
@@ -39,7 +40,9 @@ export function StoryPanel({ challenge, story, result, onStep }: StoryPanelProps
     return () => onStep(undefined);
   }, [step]);
 
-  const renderFinding = () => (
+  const folding = describeFolding(story);
+  /** `option` goes beside the button that unfolds the trace. */
+  const renderTrace = (option?: ComponentChildren) => (
     <>
       <p class="story-title">
         {invariant && <b>Observed: </b>}
@@ -50,22 +53,22 @@ export function StoryPanel({ challenge, story, result, onStep }: StoryPanelProps
           <b>Fault:</b> {message(cause.text, cause.line)}
         </p>
       )}
+      <div class="story-options">
+        <p>
+          {folding !== undefined && (
+            <>
+              <InlineCode text={showsAll ? `All ${story.steps.length} steps are shown.` : folding} />{' '}
+              <button type="button" class="line-link" onClick={() => setShowsAll(!showsAll)}>
+                {showsAll ? 'Show fewer' : 'Show all'}
+              </button>
+            </>
+          )}
+        </p>
+        {option}
+      </div>
+      <StoryPlayer story={shown} position={position} onMove={(index) => chooseStep(shown.steps[index])} />
     </>
   );
-  const folding = describeFolding(story);
-  const renderFolding = () =>
-    folding !== undefined && (
-      <>
-        <InlineCode text={showsAll ? `All ${story.steps.length} steps are shown.` : folding} />{' '}
-        <button type="button" class="line-link" onClick={() => setShowsAll(!showsAll)}>
-          {showsAll ? 'Show fewer' : 'Show all'}
-        </button>
-      </>
-    );
-  const renderPlayer = () => (
-    <StoryPlayer story={shown} position={position} onMove={(index) => chooseStep(shown.steps[index])} />
-  );
-
   return (
     <>
       <section class="story is-fitted">
@@ -79,23 +82,14 @@ export function StoryPanel({ challenge, story, result, onStep }: StoryPanelProps
             <b>Expected:</b> {message(invariant)}
           </p>
         )}
-        {renderFinding()}
-        <div class="story-options">
-          <p>{renderFolding()}</p>
+        {renderTrace(
           <button type="button" class="line-link" onClick={() => setEnlarged(true)}>
             Enlarge<span class="visually-hidden"> the trace</span>
-          </button>
-        </div>
-        {renderPlayer()}
+          </button>,
+        )}
         {isEnlarged && (
           <ReportDialog title="Trace" className="story-window" onClose={() => setEnlarged(false)}>
-            <div class="story is-fitted">
-              {renderFinding()}
-              <div class="story-options">
-                <p>{renderFolding()}</p>
-              </div>
-              {renderPlayer()}
-            </div>
+            <div class="story is-fitted">{renderTrace()}</div>
           </ReportDialog>
         )}
       </section>
