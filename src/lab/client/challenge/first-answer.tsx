@@ -1,7 +1,7 @@
 import { countOpenMistakes, countWrongAtFirst } from '../../../shared/browser/storage/answers.ts';
 import type { GivenAnswer } from '../../../shared/browser/storage/records.ts';
 import { plural } from '../../../shared/domain/format.ts';
-import { InlineCode } from '../../../shared/ui/inline-code.tsx';
+import { Paragraph } from '../prose.tsx';
 
 /** How the learner did in the first part of a review or an incident. Without recorded answers, it claims nothing. */
 export function FirstAnswer({ answers }: { answers: readonly GivenAnswer[] }) {
@@ -16,9 +16,5 @@ export function FirstAnswer({ answers }: { answers: readonly GivenAnswer[] }) {
     sentences.push(
       'This counts among your weakest topics until you answer correctly at the first try on another day.',
     );
-  return (
-    <p class="soft">
-      <InlineCode text={sentences.join(' ')} />
-    </p>
-  );
+  return <Paragraph class="soft" text={sentences.join(' ')} />;
 }

@@ -1,6 +1,5 @@
 import { chosenTrack } from '../../../shared/browser/storage/progress/chosen-track.ts';
 import { isWayOn } from '../../../shared/browser/storage/progress/way-on.ts';
-import { InlineCode } from '../../../shared/ui/inline-code.tsx';
 import { countWrongAtFirst } from '../../../shared/browser/storage/answers.ts';
 import type { GivenAnswer } from '../../../shared/browser/storage/records.ts';
 import { countStages } from '../../../shared/domain/course/challenge.ts';
@@ -15,6 +14,7 @@ import type { ChallengePage } from './page-data.ts';
 import { TestList, type TestListProps } from './test-list.tsx';
 import type { ChallengeSubmission } from './use-submission.ts';
 import { describeDesignPoints } from './design-points.ts';
+import { Paragraph } from '../prose.tsx';
 
 interface ResultsPanelProps extends Omit<TestListProps, 'challenge'> {
   page: ChallengePage;
@@ -61,9 +61,7 @@ export function ResultsPanel(props: ResultsPanelProps) {
         <p class="soft">“{test.scenario.title}” has run with the reference design.</p>
       )}
       {[...problems].map((text) => (
-        <p key={text} class="is-failed">
-          <InlineCode text={text} />
-        </p>
+        <Paragraph key={text} class="is-failed" text={text} />
       ))}
       {verdict?.answer?.missed.map((text) => (
         <p key={text} class="is-failed">

@@ -12,6 +12,7 @@ import type { SubmissionOutcome } from './outcome.ts';
 import { describeOverspending } from './overspending.ts';
 import type { OpenTest } from './use-open-test.ts';
 import type { ChallengeSubmission } from './use-submission.ts';
+import { Paragraph } from '../prose.tsx';
 
 export interface TestListProps {
   challenge: Challenge;
@@ -133,11 +134,7 @@ function TestReport(props: TestListProps): ComponentChildren {
   const isWithoutFaults = verdictOn(props, scenario.id)?.stage !== undefined;
   const hasAdvice = scenario.id !== 'normal' && !isWithoutFaults;
   const hasHint = state === 'failed' && outcome.kind !== 'regressed' && hasAdvice;
-  const hint = hasHint && (
-    <p>
-      <InlineCode text={scenario.why} />
-    </p>
-  );
+  const hint = hasHint && <Paragraph text={scenario.why} />;
   const costWarningOf = (overload: Overload): string | undefined =>
     describeOverspending(challenge, design, overload, normalResult(props)?.parts);
   const report = { design, result, component, moment, onMoment: setMoment, hint, costWarningOf };

@@ -5,11 +5,11 @@ import type { Design } from '../../model/design.ts';
 import { formatDuration } from '../../../shared/domain/format.ts';
 import { displayName } from '../../model/format.ts';
 import type { HandlerStory } from '../../model/handler-findings.ts';
-import { InlineCode } from '../../../shared/ui/inline-code.tsx';
 import { message } from '../handlers/findings.tsx';
 import { RequestTimeView } from '../handlers/request-time.tsx';
 import { StepInto } from '../handlers/stepping/step-into.tsx';
 import { StoryPicture } from '../handlers/story/story-picture.tsx';
+import { Paragraph } from '../prose.tsx';
 
 interface EntryDetailsProps {
   outcome: ActionOutcome | undefined;
@@ -52,11 +52,7 @@ export function EntryDetails({ outcome, fault, design, onFault, onRemove }: Entr
           time={response.time}
         />
       )}
-      {notes.length > 0 && (
-        <p class="try-note">
-          <InlineCode text={notes.join(' ')} />
-        </p>
-      )}
+      {notes.length > 0 && <Paragraph class="try-note" text={notes.join(' ')} />}
       {story && !hasSteps && !problem && <p class="try-note">No worker or scheduled job ran.</p>}
       {hasSteps && <Steps story={story} />}
       {output.length > maxSummaryLength && (

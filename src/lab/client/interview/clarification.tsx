@@ -17,6 +17,7 @@ import { InlineCode } from '../../../shared/ui/inline-code.tsx';
 import { formatElapsed, type StepProps } from './interview-clock.tsx';
 import type { PageScript } from './page-data.ts';
 import { RequirementNotes } from './preparation.tsx';
+import { Quote } from '../prose.tsx';
 
 interface ScriptProps extends StepProps {
   script: PageScript;
@@ -29,9 +30,7 @@ export function Clarification({ script: { opening, questions }, attempt, onChang
   const finish = (): void => onChange((before, now) => ({ ...pause(before, now), isBriefed: true }));
   return (
     <section class="interview-clarification" aria-label="Clarifying questions">
-      <blockquote>
-        “<InlineCode text={opening} />”
-      </blockquote>
+      <Quote text={opening} />
       <p>
         What do you ask? The interviewer takes up to {limit} of these {questions.length} questions, and each
         uses {questionSeconds} seconds of your time. Begin with those whose answers could change your design.

@@ -10,6 +10,7 @@ import { loadSimulator } from '../challenge/simulate-in-workers.ts';
 import { titleOf } from '../results/labels.ts';
 import { Dashboard } from './dashboard.tsx';
 import { AnswerNote, Choices, InvestigationPage, Outcome } from './investigation-page.tsx';
+import { Paragraph } from '../prose.tsx';
 
 /** An incident: the learner names its cause, and then repairs the design in the editor. */
 export function IncidentChallenge(props: ChallengeEditorProps) {
@@ -80,9 +81,7 @@ function DiagnosisForm(props: DiagnosisFormProps) {
       {!isChecked && <AnswerNote {...props} />}
       {isChecked ? (
         <Outcome title={isRight ? 'That is the cause' : 'That does not fit the evidence'} isRight={isRight}>
-          <p>
-            <InlineCode text={refutation ?? incident.causes[incident.cause]?.evidence ?? ''} />
-          </p>
+          <Paragraph text={refutation ?? incident.causes[incident.cause]?.evidence ?? ''} />
           {isRight ? (
             <Button main onPress={onRepair}>
               Now repair it
@@ -127,9 +126,7 @@ function ReadingHelp({ hints = [] }: Incident) {
       {hints.map((hint, index) => (
         <details key={hint} class="challenge-fold">
           <summary>Hint {index + 1}</summary>
-          <p>
-            <InlineCode text={hint} />
-          </p>
+          <Paragraph text={hint} />
         </details>
       ))}
     </>

@@ -3,6 +3,7 @@ import type { DemandSource, Overload } from '../../model/overload.ts';
 import type { SimulationResult } from '../../model/result.ts';
 import { InlineCode } from '../../../shared/ui/inline-code.tsx';
 import { lineLink } from '../handlers/findings.tsx';
+import { Paragraph } from '../prose.tsx';
 import './overload.css';
 
 export interface OverloadsProps {
@@ -17,9 +18,7 @@ export function Overloads({ result, costWarningOf }: OverloadsProps) {
   if (!first) return null;
   return (
     <div class="overload">
-      <p class="overload-headline">
-        <InlineCode text={first.headline} />
-      </p>
+      <Paragraph class="overload-headline" text={first.headline} />
       <Demand {...first} warning={costWarningOf?.(first)} />
       {others.map((overload) => (
         <details key={overload.headline}>
@@ -59,9 +58,7 @@ function Demand({
           <Source key={index} {...source} />
         ))}
       </ol>
-      <p>
-        <InlineCode text={remedy} />
-      </p>
+      <Paragraph text={remedy} />
       {warning && (
         <p>
           <strong>{warning}</strong>

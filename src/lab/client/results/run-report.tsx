@@ -10,6 +10,7 @@ import { Overloads, type OverloadsProps } from './overload.tsx';
 import { Findings, RunMetrics } from './run-analysis.tsx';
 import { blameLabel, withoutStories } from './verdict.ts';
 import { RunPlots, type RunPlotsProps } from './run-plots.tsx';
+import { Paragraph } from '../prose.tsx';
 
 export interface RunReportProps extends OverloadsProps, RunPlotsProps {
   result: Measurement;
@@ -69,9 +70,7 @@ export function Cause({ result, children }: CauseProps) {
     <>
       {!isOverloaded && (
         <>
-          <p class="run-cause">
-            <InlineCode text={cause} />
-          </p>
+          <Paragraph class="run-cause" text={cause} />
           {children}
         </>
       )}

@@ -6,7 +6,7 @@ import {
   tolerance,
 } from '../../../interview/estimates/answer.ts';
 import type { GivenEstimate } from '../../../interview/estimates/schema.ts';
-import { InlineCode } from '../../../../shared/ui/inline-code.tsx';
+import { Paragraph } from '../../prose.tsx';
 import './estimates.css';
 
 interface WorkingProps {
@@ -38,11 +38,7 @@ export function Working({ estimates, hasMeanings = false }: WorkingProps) {
               <p>
                 {working} ≈ <strong>{describeAmount(result, unit)}</strong>
               </p>
-              {hasMeanings && (
-                <p class="soft">
-                  <InlineCode text={meaning} />
-                </p>
-              )}
+              {hasMeanings && <Paragraph class="soft" text={meaning} />}
             </li>
           );
         })}

@@ -9,6 +9,7 @@ import { parseDesign } from '../../challenge/challenge-sheet.ts';
 import { DesignPicture, type KeyVisibility } from '../design-picture.tsx';
 import { SketchView } from '../sketch/sketch-view.tsx';
 import type { Board } from './board.ts';
+import { Paragraph } from '../../prose.tsx';
 
 /** The screen after a passed question: the trade-off of each approach, and then the sketch beside the working design. */
 export function Comparison({ board }: { board: Board }) {
@@ -35,9 +36,7 @@ export function Comparison({ board }: { board: Board }) {
           <ul aria-label="The other approaches">
             {others.map((approach) => (
               <li key={approach.id}>
-                <p class="soft">
-                  “<InlineCode text={approach.say} />”
-                </p>
+                <Paragraph class="soft" text={`“${approach.say}”`} />
                 {isSound(approach) ? (
                   <strong class="is-passed">It works too.</strong>
                 ) : (
@@ -67,9 +66,7 @@ export function Comparison({ board }: { board: Board }) {
 export function PassedApproach({ run }: { run: ApproachRun }) {
   return (
     <div>
-      <p class="soft">
-        “<InlineCode text={run.say} />”
-      </p>
+      <Paragraph class="soft" text={`“${run.say}”`} />
       <strong>
         {run.isSound ? 'Trade-off.' : 'It passed with your sizes, but fails with the interviewer’s.'}
       </strong>{' '}

@@ -5,6 +5,7 @@ import type { ApproachRun } from '../../../interview/attempt.ts';
 import { InlineCode } from '../../../../shared/ui/inline-code.tsx';
 import type { Board } from './board.ts';
 import type { ApproachRunner } from './use-approach-run.ts';
+import { Paragraph } from '../../prose.tsx';
 
 interface FollowUpProps {
   board: Board;
@@ -32,9 +33,7 @@ export function FollowUp(props: FollowUpProps) {
       {isRunning && <p>Running the tests… The clock is stopped.</p>}
       {isInterrupted && <p>Your choice stands, but its run has not finished. Run it again.</p>}
       {problems.map((text) => (
-        <p key={text} class="is-failed">
-          <InlineCode text={text} />
-        </p>
+        <Paragraph key={text} class="is-failed" text={text} />
       ))}
       {shown?.isPassed === true && <Pass {...props} run={shown} />}
       {shown?.isPassed === false && <Failure {...props} run={shown} />}

@@ -8,6 +8,7 @@ import type { Board } from './board.ts';
 import { FollowUp } from './follow-up.tsx';
 import { SizeFields } from './size-fields.tsx';
 import type { ApproachRunner } from './use-approach-run.ts';
+import { Quote } from '../../prose.tsx';
 
 interface QuestionPanelProps {
   board: Board;
@@ -31,14 +32,8 @@ export function Question({
   const sizes = isScaling || isBeforeScaling ? '' : ' The machines have my sizes.';
   return (
     <>
-      {basis && (
-        <blockquote>
-          “<InlineCode text={describeBasis(basis) + sizes} />”
-        </blockquote>
-      )}
-      <blockquote>
-        “<InlineCode text={question.ask} />”
-      </blockquote>
+      {basis && <Quote text={describeBasis(basis) + sizes} />}
+      <Quote text={question.ask} />
       {isScaling && page.estimates.note && (
         <p class="soft">Use these figures, and not those of the estimates. {whyScaledDown}</p>
       )}
@@ -117,11 +112,7 @@ function Approaches({ board, isDisabled }: { board: Board; isDisabled: boolean }
     decision.runs.findLast(({ approach }) => approach === id)?.isPassed === false;
   return (
     <div class="whiteboard-approaches" ref={root}>
-      {question.change && (
-        <blockquote>
-          “<InlineCode text={question.change} />”
-        </blockquote>
-      )}
+      {question.change && <Quote text={question.change} />}
       <fieldset class="whiteboard-choices" disabled={isDisabled}>
         <legend>
           Which of these {question.approaches.length} approaches do you take? More than one may work.

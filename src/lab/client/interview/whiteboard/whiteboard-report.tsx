@@ -10,6 +10,7 @@ import { CommonSections, dateFormat, describeDuration, type ReportProps } from '
 import { Rubric } from '../rubric.tsx';
 import { SketchReport } from '../sketch/sketch-report.tsx';
 import { StoredDesign } from './comparison.tsx';
+import { Paragraph } from '../../prose.tsx';
 
 /** The report on an interview at the whiteboard: what the learner chose first, and what broke. */
 export function WhiteboardReport(props: ReportProps) {
@@ -128,9 +129,7 @@ function TriedApproach({ decision, sections, first }: DecisionProps & { first: A
   );
   return (
     <div class="report-approach">
-      <p class="soft">
-        “<InlineCode text={first.say} />”
-      </p>
+      <Paragraph class="soft" text={`“${first.say}”`} />
       {isWrong && (
         <p>
           <strong>Why it fails:</strong> <InlineCode text={first.tradeOff} />
