@@ -39,12 +39,12 @@ export function DesignHistory({ challenge, isCodeOnly, slug, refreshOn, onRestor
           const text = files[designFileName] ?? '';
           const marks = formatChallengeMarks(shownMarks(passed, isCodeOnly));
           const label = `${timeFormat.format(at)}, ${marks || reasons[reason]}`;
+          const sheet = parseDesign(challenge, text);
           const open = (): void => {
-            const sheet = parseDesign(challenge, text);
             if (typeof sheet === 'string') downloadFile(text, new Date(), `${challenge.slug}.json`);
             else onRestore(sheet);
           };
-          const action = typeof parseDesign(challenge, text) === 'string' ? 'Download' : 'Restore';
+          const action = typeof sheet === 'string' ? 'Download' : 'Restore';
           return (
             <li key={id}>
               {label}

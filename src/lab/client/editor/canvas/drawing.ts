@@ -23,11 +23,9 @@ import {
 } from './placement.ts';
 import type { LayoutPoint, Size } from '../../../../shared/ui/graph-layout.ts';
 
-interface PlacedComponent extends LayoutPoint {
+interface PlacedComponent extends LayoutPoint, Size {
   id: string;
   title: string;
-  width: number;
-  height: number;
   component: Component;
   /** Its names in the learner's code. */
   names: string[];

@@ -20,7 +20,7 @@ export const arrowKeys: Record<string, readonly [dx: number, dy: number]> = {
   ArrowDown: [0, 1],
 };
 const jumpKeys: Record<string, JumpTarget> = { Enter: 'settings', c: 'calls', a: 'palette' };
-const moveStep = 16;
+export const moveStep = 16;
 
 /** What a command acts on: the selected components and notes or, without a selection, the focused one. */
 function targetsOf({ editing: { group }, paper }: KeyContext): readonly string[] {

@@ -5,6 +5,7 @@ import { Field } from '../../field.tsx';
 import type { Setting, SettingValue } from '../../settings.ts';
 import type { SettingRule } from '../restriction.ts';
 import type { Written } from '../sheet/edit.ts';
+import { toggled } from '../selection.ts';
 
 /** If a restriction leaves no more editable settings than this, none of them is folded. */
 const fewSettings = 6;
@@ -129,9 +130,7 @@ export function Checklist({ legend, options, chosen, onChange }: ChecklistProps)
           <input
             type="checkbox"
             checked={chosen.includes(id)}
-            onChange={() =>
-              onChange(chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id])
-            }
+            onChange={() => onChange(toggled(chosen, id))}
           />
           {title}
         </label>

@@ -4,6 +4,7 @@ import type { SketchDiagram } from '../../../interview/sketch.ts';
 import type { LayoutPoint, Size } from '../../../../shared/ui/graph-layout.ts';
 import { Arrow, describeItem, Frame, Label } from './shapes.tsx';
 import { boundsOf, layOutSketch, moveItem, type Bounds, type SketchLayout } from './sketch-layout.ts';
+import { arrowKeys, moveStep } from '../../editor/canvas/keys.ts';
 
 /** A box or an arrow, or the handle from which a box's arrows are drawn. */
 export interface Target {
@@ -34,12 +35,6 @@ type ShapeEvent = JSX.TargetedPointerEvent<SVGGElement>;
 /** A pointer that moves no further than this has only clicked, in px. */
 const clickTolerance = 8;
 const handleRadius = 15;
-const keyMoves: Record<string, LayoutPoint> = {
-  ArrowLeft: { x: -16, y: 0 },
-  ArrowRight: { x: 16, y: 0 },
-  ArrowUp: { x: 0, y: -16 },
-  ArrowDown: { x: 0, y: 16 },
-};
 
 const shiftOf = ({ start, end }: Drag): LayoutPoint => ({ x: end.x - start.x, y: end.y - start.y });
 
@@ -78,7 +73,8 @@ export function SketchCanvas(props: SketchCanvasProps) {
 
   const handleKey = (event: KeyboardEvent, target: Target): void => {
     const { key } = event;
-    const move = keyMoves[key];
+    const arrow = arrowKeys[key];
+    const move = arrow && { x: moveStep * arrow[0], y: moveStep * arrow[1] };
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     if (key === 'Enter') props.onPress({ ...target, isOpen: true });
     else if (key === ' ') props.onPress(target);
