@@ -7,8 +7,7 @@ import { wasGradedWithout } from './results/remembered-options.ts';
 import type { Settings } from './results/settings.ts';
 import { downloadsOf } from './results/withdrawals.ts';
 import { studentOf, type Student } from './students/student.ts';
-import { groupBy } from '../shared/domain/group-by.ts';
-import { indexBy } from './submissions/file-entries.ts';
+import { groupBy, indexBy } from '../shared/domain/group-by.ts';
 import { findSubmissions } from './submissions/find-submissions.ts';
 import { copyNumber, folderOf, withoutCopyNumber } from './submissions/learner-names.ts';
 import {

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { indexBy } from '../../shared/domain/group-by.ts';
 import { CourseError } from '../../shared/domain/course-error.ts';
 import { hash } from '../graders/shared-verdicts.ts';
 import type { Separator } from '../reports/csv.ts';
-import { indexBy } from '../submissions/file-entries.ts';
 import {
   adjustmentsPath,
   cellsOf,

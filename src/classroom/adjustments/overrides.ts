@@ -1,9 +1,9 @@
 /** Records which work an instructor could have seen when they set a student's points, so that later work is noticed. */
+import { indexBy } from '../../shared/domain/group-by.ts';
 import { hash } from '../graders/shared-verdicts.ts';
 import { openLedger } from '../results/ledger.ts';
 import { addResultFile, listResults, readJsonFiles } from '../results/result-files.ts';
 import { downloadsOf } from '../results/withdrawals.ts';
-import { indexBy } from '../submissions/file-entries.ts';
 import { cellsOf, readAdjustments, type Adjustment } from './adjustments.ts';
 
 /** Rows with `points`, and the downloads that their folder had when a command first read them. */

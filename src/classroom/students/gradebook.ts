@@ -1,7 +1,6 @@
 import { toCheck } from '../grades-to-check.ts';
 import type { LedgerEntry, StoredEntry } from '../results/ledger-entry.ts';
-import { groupBy } from '../../shared/domain/group-by.ts';
-import { indexBy } from '../submissions/file-entries.ts';
+import { groupBy, indexBy } from '../../shared/domain/group-by.ts';
 import { anonymousParticipant } from '../submissions/lms-file-names.ts';
 import { countAttempt, type CountingOptions } from './counted-attempt.ts';
 import { matchRoster } from './match-roster.ts';

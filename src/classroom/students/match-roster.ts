@@ -1,5 +1,4 @@
-import { groupBy } from '../../shared/domain/group-by.ts';
-import { indexBy } from '../submissions/file-entries.ts';
+import { groupBy, indexBy } from '../../shared/domain/group-by.ts';
 import { splitIdentifier } from './moodle-worksheet.ts';
 import { agreesWith, isSameName, spellingsOf } from './names.ts';
 import type { Roster, RosterStudent } from './roster.ts';

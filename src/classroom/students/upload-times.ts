@@ -1,8 +1,8 @@
 /** Moodle's download has no times, and its worksheet describes only the latest upload. A command connects the two. */
+import { indexBy } from '../../shared/domain/group-by.ts';
 import type { StoredEntry } from '../results/ledger-entry.ts';
 import type { Settings } from '../results/settings.ts';
 import { downloadsOf } from '../results/withdrawals.ts';
-import { indexBy } from '../submissions/file-entries.ts';
 import { orderAttempts, type Attempt } from './order-attempts.ts';
 import type { RosterStudent } from './roster.ts';
 

@@ -1,7 +1,6 @@
 import { readFile, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeText } from '../../shared/domain/decode-text.ts';
-import { groupBy } from '../../shared/domain/group-by.ts';
 import { inputLimits } from '../../shared/domain/input/limits.ts';
 import { isJunkFile } from '../../shared/domain/junk-files.ts';
 import type { LmsAttempt } from '../students/student.ts';
@@ -59,10 +58,3 @@ export const diskEntry = (file: string, path: string): FileEntry => ({
 /** The text of a small file, which is empty if the file cannot be read. */
 export const readTextOrEmpty = async ({ read }: FileEntry): Promise<string> =>
   decodeText(await read(inputLimits.codeBytes).catch(() => new Uint8Array())).text;
-
-/** Looks up the items that have a key. An item can have several. */
-export function indexBy<T, Key>(items: readonly T[], keysOf: (item: T) => readonly Key[]): (key: Key) => T[] {
-  const pairs = items.flatMap((item) => [...new Set(keysOf(item))].map((key) => ({ key, item })));
-  const groups = groupBy(pairs, ({ key }) => key);
-  return (key) => groups.get(key)?.map(({ item }) => item) ?? [];
-}

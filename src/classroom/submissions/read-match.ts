@@ -1,9 +1,10 @@
 import { posix } from 'node:path';
+import { indexBy } from '../../shared/domain/group-by.ts';
 import { decodeText } from '../../shared/domain/decode-text.ts';
 import { checkCount, checkSize, inputLimits } from '../../shared/domain/input/limits.ts';
 import { isGeneratedPath } from '../../shared/domain/kata/folder.ts';
 import { importCandidates, relativeSpecifier } from '../../runner/grading.ts';
-import { indexBy, type FileEntry } from './file-entries.ts';
+import type { FileEntry } from './file-entries.ts';
 import { isCode, type KataMatch } from './match-kata.ts';
 import { unreadable, type CodeWork, type Quote } from './submission.ts';
 import { isDataFile, type Files } from '../../shared/domain/files.ts';

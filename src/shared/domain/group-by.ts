@@ -9,3 +9,10 @@ export function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): M
   }
   return groups;
 }
+
+/** Looks up the items that have a key. An item can have several. */
+export function indexBy<T, Key>(items: readonly T[], keysOf: (item: T) => Iterable<Key>): (key: Key) => T[] {
+  const pairs = items.flatMap((item) => [...new Set(keysOf(item))].map((key) => ({ key, item })));
+  const groups = groupBy(pairs, ({ key }) => key);
+  return (key) => groups.get(key)?.map(({ item }) => item) ?? [];
+}

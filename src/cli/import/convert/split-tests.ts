@@ -1,5 +1,7 @@
 /** Separates the tests from the code in a file that has both. */
 import ts from 'typescript';
+import { indexBy } from '../../../shared/domain/group-by.ts';
+import { reachable } from '../../../shared/domain/reachable.ts';
 import {
   declaredNames,
   descendants,
@@ -59,27 +61,10 @@ function partsOf(text: string): Parts {
   const { statements } = parse(text);
   const imports = statements.filter(isImportStatement);
   const others = statements.filter((node) => !isImportStatement(node));
-  const tests = new Set(others.filter(isTestCode));
-  const users = statementsByName(others, referencedNames);
+  const users = indexBy(others, referencedNames);
   // Whatever uses a declaration of the tests belongs to them too.
-  for (const test of tests) {
-    for (const user of declaredNames(test).flatMap((name) => users.get(name) ?? [])) tests.add(user);
-  }
+  const tests = new Set(reachable(others.filter(isTestCode), (test) => declaredNames(test).flatMap(users)));
   return { imports, code: others.filter((node) => !tests.has(node)), tests: [...tests] };
-}
-
-function statementsByName(
-  statements: readonly ts.Statement[],
-  namesOf: (node: ts.Statement) => Iterable<string>,
-): Map<string, ts.Statement[]> {
-  const found = new Map<string, ts.Statement[]>();
-  for (const node of statements) {
-    for (const name of namesOf(node)) {
-      if (!found.has(name)) found.set(name, []);
-      found.get(name)?.push(node);
-    }
-  }
-  return found;
 }
 
 const isTestCode = (statement: ts.Statement): boolean =>
@@ -112,17 +97,17 @@ function moveFixtures(versions: readonly Parts[]): void {
   const squeeze = oncePerNode((node: ts.Node) => node.getText().replace(/[\s;]/g, ''));
   const criteria = versions.map(({ code, tests }) => {
     const texts = new Set(code.map(squeeze));
-    const declarers = statementsByName(code, declaredNames);
-    const users = statementsByName(code, referencedNames);
+    const declarers = indexBy(code, declaredNames);
+    const users = indexBy(code, referencedNames);
     const usedByTests = namesUsedBy(tests);
     const isOnlyUnexported = versions.length === 1 && !code.some(isExported);
     return (node: ts.Statement): boolean => {
       const text = squeeze(node);
-      const hasOther = (statements: ts.Statement[] = []): boolean =>
+      const hasOther = (statements: ts.Statement[]): boolean =>
         statements.some((each) => squeeze(each) !== text);
       const mayBeTask = hasFunctions(node) && isOnlyUnexported;
-      const usesCode = [...referencedNames(node)].some((name) => hasOther(declarers.get(name)));
-      const isUsedByCode = declaredNames(node).some((name) => hasOther(users.get(name)));
+      const usesCode = [...referencedNames(node)].some((name) => hasOther(declarers(name)));
+      const isUsedByCode = declaredNames(node).some((name) => hasOther(users(name)));
       return texts.has(text) && declaresAny(node, usedByTests) && !isUsedByCode && !mayBeTask && !usesCode;
     };
   });
@@ -147,11 +132,11 @@ function codeOf({ imports, code, tests }: Parts, shared: readonly string[]): str
     .map((node) => (isImportStatement(node) && isForTests(node) ? commentsAbove(node) : node.getFullText()))
     .join('');
   const exported = new Set(code.flatMap(exportedNames));
-  const declarers = statementsByName(code, declaredNames);
+  const declarers = indexBy(code, declaredNames);
   const missing = shared
     .filter((name) => !exported.has(name))
     .flatMap((name) => {
-      const declarations = declarers.get(name) ?? [];
+      const declarations = declarers(name);
       const isType = declarations.every(
         (node) => ts.isTypeAliasDeclaration(node) || ts.isInterfaceDeclaration(node),
       );
