@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { shortList } from '../shared/domain/format.ts';
 import { compareLists } from './compare-lists.ts';
 import { hash } from './graders/shared-verdicts.ts';
 import { contentOf, type StoredEntry } from './results/ledger-entry.ts';
@@ -10,13 +11,7 @@ import { studentOf, type Student } from './students/student.ts';
 import { groupBy, indexBy } from '../shared/domain/group-by.ts';
 import { findSubmissions } from './submissions/find-submissions.ts';
 import { copyNumber, folderOf, withoutCopyNumber } from './submissions/learner-names.ts';
-import {
-  formatPaths,
-  isExcluded,
-  otherWork,
-  type SearchOptions,
-  type Submission,
-} from './submissions/submission.ts';
+import { isExcluded, otherWork, type SearchOptions, type Submission } from './submissions/submission.ts';
 
 /** `order` and `download` are as in `LedgerEntry`. */
 export type OrderedSubmission = Submission & { order: number[]; download: string };
@@ -179,7 +174,7 @@ function placeSubmission<One extends Found>(one: One, survey: Survey): One | und
     notes.push(`Others in this download handed in \`${main ?? ''}\`.`);
   } else if (earlierWork.includes(kata ?? '')) return undefined;
   if (earlierWork.length > 0)
-    notes.push(`Its work on ${formatPaths(earlierWork)}, an earlier assignment, was not graded.`);
+    notes.push(`Its work on ${shortList(earlierWork)}, an earlier assignment, was not graded.`);
   return { ...one, kata, notes };
 }
 

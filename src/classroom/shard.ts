@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { shortList } from '../shared/domain/format.ts';
 import { CourseError } from '../shared/domain/course-error.ts';
 import { listResults, resultsFolder } from './results/result-files.ts';
 import type { Settings } from './results/settings.ts';
 import { shardsInMarkers } from './results/upgrade.ts';
-import { formatPaths } from './submissions/submission.ts';
 
 /** One part of a class that is graded on several machines. `index` runs from 1 to `count`. */
 export interface ClassShard {
@@ -44,7 +44,7 @@ export async function listUnfinished(dir: string, { katas, shards }: Settings): 
   const missing = all.filter((shard) => !done.includes(doneMarkerName(shard, batch)));
   return missing.map(({ index }) =>
     count === 1
-      ? `Grading ${formatPaths(katas)} did not finish, so rows may be missing. Run that command again.`
+      ? `Grading ${shortList(katas)} did not finish, so rows may be missing. Run that command again.`
       : `Shard ${String(index)}/${String(count)} is missing or did not finish.`,
   );
 }

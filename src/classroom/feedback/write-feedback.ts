@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Zip, ZipDeflate } from 'fflate';
-import { plural } from '../../shared/domain/format.ts';
+import { plural, shortList } from '../../shared/domain/format.ts';
 import { groupBy } from '../../shared/domain/group-by.ts';
 import { indent } from '../../shared/domain/text.ts';
 import { plainLine } from '../../shared/node/terminal.ts';
@@ -10,7 +10,6 @@ import type { LoadedExercise } from '../exercise.ts';
 import type { LedgerEntry } from '../results/ledger-entry.ts';
 import { listStudents } from '../lms/import-file.ts';
 import { sortStandings, type Standing } from '../reports/standing.ts';
-import { formatPaths } from '../submissions/submission.ts';
 import { toFeedback } from './feedback.ts';
 import { feedbackPage, isFeedbackPage } from './feedback-page.ts';
 import { uploadsOf, uploadUses, type FeedbackPart } from './uploads.ts';
@@ -71,7 +70,7 @@ export async function openFeedback(
       const name = `${kind}-feedback${ending}.zip`;
       const size = zips.get(name)?.names.size ?? 0;
       if (size === 0) return [];
-      return `\`${name}\` has ${plural(size, 'feedback file')} on ${formatPaths(katas)}, for ${use}.`;
+      return `\`${name}\` has ${plural(size, 'feedback file')} on ${shortList(katas)}, for ${use}.`;
     });
   let current: { standing: Standing; assignment: Assignment; parts: FeedbackPart[] } | undefined;
   const flush = async (): Promise<void> => {

@@ -1,4 +1,5 @@
 /** Keeps the attempts at one assignment of an LMS out of the grades of another, such as the next term's. */
+import { shortList } from '../../shared/domain/format.ts';
 import { CourseError } from '../../shared/domain/course-error.ts';
 import { groupBy } from '../../shared/domain/group-by.ts';
 import type { StoredEntry } from '../results/ledger-entry.ts';
@@ -6,7 +7,6 @@ import type { Settings } from '../results/settings.ts';
 import { matchRoster } from '../students/match-roster.ts';
 import { withTeams, type Roster } from '../students/roster.ts';
 import { studentOf } from '../students/student.ts';
-import { formatPaths } from '../submissions/submission.ts';
 import { assignmentsOf } from './canvas.ts';
 
 type Work = Pick<StoredEntry, 'kata' | 'student' | 'source' | 'isOtherWork'>;
@@ -51,7 +51,7 @@ export function requireSameAssignment(
     const isConfirmed = roster?.format === 'moodle' && namesOn(roster).length > 0;
     const renumbered = wasMain && !isConfirmed ? findRenumbered(before, now) : [];
     if (!contradicts && renumbered.length === 0) continue;
-    const repeating = formatPaths([...new Set([...namesOn(roster), ...renumbered])], (name) => `“${name}”`);
+    const repeating = shortList([...new Set([...namesOn(roster), ...renumbered])], (name) => `“${name}”`);
     const harm = repeating === '' ? '' : ` Here, the earlier work of ${repeating} would count.`;
     const groups = roster?.format === 'moodle' && repeating === '' ? groupFilter : '';
     throw new CourseError(

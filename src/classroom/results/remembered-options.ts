@@ -1,8 +1,8 @@
 /** An output folder remembers the options of each kata, whichever other katas a later command grades with it. */
 import { isDeepStrictEqual } from 'node:util';
+import { shortList } from '../../shared/domain/format.ts';
 import { allOrNothing } from '../../shared/domain/scoring/scoring.ts';
 import { withEarliestTime } from '../students/moodle-worksheet.ts';
-import { formatPaths } from '../submissions/submission.ts';
 import { describeCredit, settingsOf, type GradingOptions, type Settings } from './settings.ts';
 
 /** Takes the roster, the groups and the column from `earlier` commands for the same katas, unless `own` has them. */
@@ -80,7 +80,7 @@ export function settingsForCommand(
 
 /** Says which options of an assignment were remembered and not `given`. */
 export function describeRemembered(given: GradingOptions, { katas, weights, policy }: Settings): string[] {
-  const start = `As in the last command for ${formatPaths(katas)},`;
+  const start = `As in the last command for ${shortList(katas)},`;
   const notes: string[] = [];
   if (weights && !given.weights)
     notes.push(`${start} ${describeCredit(weights)} apply. \`--no-partial\` drops them.`);
@@ -95,7 +95,7 @@ function describeRememberedLists(own: Settings, earlier: readonly Settings[]): s
   const options = (['roster', 'groups'] as const).filter((option) => remembered[option] && !own[option]);
   return options.map(
     (option) =>
-      `The stored copy of \`--${option}\` applies to ${formatPaths(own.katas)}. If you have edited that file, pass it again.`,
+      `The stored copy of \`--${option}\` applies to ${shortList(own.katas)}. If you have edited that file, pass it again.`,
   );
 }
 

@@ -1,4 +1,5 @@
 /** A hand-in can hold several solutions of one exercise. This decides which of them are graded. */
+import { shortList } from '../../shared/domain/format.ts';
 import { reachableFiles } from '../../runner/checks/reachable-files.ts';
 import { isDataFile } from '../../shared/domain/files.ts';
 import { inputLimits } from '../../shared/domain/input/limits.ts';
@@ -9,7 +10,7 @@ import { readingsOf, renameNote, type RenamedWork } from './former-files.ts';
 import { acceptJavaScript } from './javascript.ts';
 import { copyNumber, isInSpareFolder, splitPath, withoutCopyNumber } from './learner-names.ts';
 import { isPython, reachableModules, usesPythonLibrary } from './python.ts';
-import { formatPaths, type CodeWork, type KataFiles, type Quote, type Work } from './submission.ts';
+import type { CodeWork, KataFiles, Quote, Work } from './submission.ts';
 
 /** A file with the student's own code: its `path` in a solution, and its `origin` in the hand-in. */
 export interface WrittenFile {
@@ -92,7 +93,7 @@ export function toCandidate(
   const language = known?.python && isReadable ? `the ${inPython ? 'Python' : 'TypeScript'} in ` : '';
   const named = isForeign || written.length === 0 ? used : originsOf(written.map(({ path }) => path));
   const label =
-    named.length > 0 ? formatPaths(named, quote, inputLimits.codeFiles) : language + quote(work.path);
+    named.length > 0 ? shortList(named, quote, inputLimits.codeFiles) : language + quote(work.path);
   return {
     kind,
     used: [work.path, ...used, ...displaced],

@@ -1,4 +1,5 @@
 /** Joins the parts of one solution that have arrived separately, such as a zip and a file that it lacks. */
+import { shortList } from '../../shared/domain/format.ts';
 import { isDataFile, type Files } from '../../shared/domain/files.ts';
 import { fingerprint } from '../../shared/domain/fingerprint.ts';
 import { isSameCode } from '../../runner/grading.ts';
@@ -6,7 +7,7 @@ import { chooseAttempts, isWork, toCandidate, type WorkCandidate, type WrittenFi
 import { groupBy } from '../../shared/domain/group-by.ts';
 import { isInSpareFolder, stem } from './learner-names.ts';
 import { isPython } from './python.ts';
-import { formatPaths, type Quote, type SearchOptions } from './submission.ts';
+import type { Quote, SearchOptions } from './submission.ts';
 
 /** Of two versions of a file, the later one counts. */
 const textsOf = (files: readonly WrittenFile[] = []): Files =>
@@ -28,7 +29,7 @@ export function joinAttempts(
       const origins = new Map(sent.origins);
       for (const { path, origin } of [...written, ...more]) origins.set(path, origin);
       const joined = more.map(({ origin }) => origin);
-      const notes = [...sent.notes, `Joined to this solution: ${formatPaths(joined, quote)}.`];
+      const notes = [...sent.notes, `Joined to this solution: ${shortList(joined, quote)}.`];
       return toCandidate({ ...sent, files, origins, notes }, as, kata, quote);
     };
     const offered = findOffers(base, candidates, loose).filter((one) => !isInSpareFolder(one.origin, slugs));

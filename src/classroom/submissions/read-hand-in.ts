@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { basename, extname } from 'node:path';
+import { shortList } from '../../shared/domain/format.ts';
 import { inputLimits } from '../../shared/domain/input/limits.ts';
 import { isGeneratedPath } from '../../shared/domain/kata/folder.ts';
 import { agreesWith, isSameName } from '../students/names.ts';
@@ -12,7 +13,6 @@ import { readWork } from './read-work.ts';
 import { splitRevisions } from './revisions.ts';
 import { readAskedPackages } from './setup.ts';
 import {
-  formatPaths,
   isExcluded,
   joinSource,
   otherWork,
@@ -139,7 +139,7 @@ async function hashSent(files: readonly FileEntry[]): Promise<string | undefined
 }
 
 const listFiles = (heading: string, quoted: readonly string[]): string[] =>
-  quoted.length === 0 ? [] : [`${heading}: ${formatPaths(quoted, String, inputLimits.codeFiles)}.`];
+  quoted.length === 0 ? [] : [`${heading}: ${shortList(quoted, String, inputLimits.codeFiles)}.`];
 
 function unrecognised(
   { notes }: HandIn,
@@ -151,9 +151,9 @@ function unrecognised(
   if (paths.length === 1 && /\.json$/i.test(paths.join()))
     return unreadable(paths.join(), 'This file was not exported from Lockstep.');
   const contents =
-    paths.length === 0 ? 'it is empty' : `it contains ${formatPaths(paths, quote, inputLimits.codeFiles)}`;
+    paths.length === 0 ? 'it is empty' : `it contains ${shortList(paths, quote, inputLimits.codeFiles)}`;
   if (katas.length === 0) return unreadable('', `This submission has no design file: ${contents}.`);
-  const wanted = formatPaths(inEveryLanguage(katas).map(({ kata }) => kata.entry));
+  const wanted = shortList(inEveryLanguage(katas).map(({ kata }) => kata.entry));
   return unreadable('', `No file name matches a kata’s file (${wanted}): ${contents}.`);
 }
 

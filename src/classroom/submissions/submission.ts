@@ -1,3 +1,4 @@
+import { shortList } from '../../shared/domain/format.ts';
 import type { Files } from '../../shared/domain/files.ts';
 import type { Program } from '../../shared/domain/kata/folder-schemas.ts';
 import type { Kata } from '../../shared/domain/kata/kata.ts';
@@ -168,19 +169,9 @@ export const isExcluded = (
 
 export const otherWork = (slugs: readonly string[]): Pick<Work, 'files' | 'problem' | 'isOtherWork'> => ({
   files: {},
-  problem: `This is work on ${formatPaths(slugs)}, which is not being graded.`,
+  problem: `This is work on ${shortList(slugs)}, which is not being graded.`,
   isOtherWork: true,
 });
 
 export const joinSource = (source: string, path: string): string =>
   `${source === '.' ? '' : `${source}/`}${path}`.replace(/\/$/, '') || '.';
-
-/** Names the first `limit` of `paths`. */
-export function formatPaths(
-  paths: readonly string[],
-  quote = (path: string) => `\`${path}\``,
-  limit = 5,
-): string {
-  const more = paths.length - limit;
-  return `${paths.slice(0, limit).map(quote).join(', ')}${more > 0 ? ` and ${String(more)} more` : ''}`;
-}

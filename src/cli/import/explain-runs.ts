@@ -5,11 +5,13 @@ import type { Failure, Report } from '../../shared/domain/report.ts';
 import { plural } from '../../shared/domain/format.ts';
 import { truncate } from '../../shared/domain/text.ts';
 import type { ConvertedSuite } from './convert/kata-files.ts';
-import { maxListed, type Finding } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { isPair, type CodeFile } from './layout/read-exercise.ts';
 import { readSource } from './layout/sources.ts';
 import { haveSameCode } from './layout/versions.ts';
 import { hasTypeAssertions, typesRemedy } from './obstacles.ts';
+
+const maxListed = 5;
 
 const declareNames =
   'Declare or import each name: a kata runs in strict mode, where an assignment does not create a variable.';

@@ -1,5 +1,4 @@
 import { relative } from 'node:path';
-import { codeList } from '../../shared/domain/format.ts';
 import { toPosixPath } from '../../shared/domain/text.ts';
 
 /** An obstacle to an import, with its remedy, or a note on what the import changed or left out. */
@@ -25,11 +24,4 @@ export function formatFindings(dir: string, findings: readonly Finding[]): strin
     return `  - ${place}${message.replaceAll('\n', '\n    ')}`;
   });
   return [...new Set(items)];
-}
-
-export const maxListed = 5;
-
-export function listTitles(titles: readonly string[]): string {
-  const more = titles.length - maxListed;
-  return codeList(titles.slice(0, maxListed)) + (more > 0 ? ` and ${String(more)} more` : '');
 }

@@ -1,9 +1,10 @@
 /** Takes out of an exercise the tests that the author names, and the skipped ones that a kata cannot run. */
 import ts from 'typescript';
+import { shortList } from '../../shared/domain/format.ts';
 import { findImports, isImportStatement } from './convert/imports.ts';
 import { findRefusedForms } from './convert/refusals.ts';
 import { commentOut, findTestSites, isGroup, isHook, isSkipped } from './convert/test-sites.ts';
-import { listTitles, type Finding } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { filesOf, type Exercise } from './layout/read-exercise.ts';
 import { analyse, readSource } from './layout/sources.ts';
 import { isUnavailable, isUnsupported } from './obstacles.ts';
@@ -33,7 +34,7 @@ export function leaveOutTests(exercise: Exercise, titles: readonly string[]): Fi
     exercise.edited.set(file, analyse(applyEdits(rest.text, commentOut(rest, new Set(unused)))));
     const note = (calls: ts.Node[], reason: string): Finding[] =>
       calls.length > 0
-        ? [{ file, message: `${reason}: ${listTitles(calls.map((call) => titleOf(call) ?? '…'))}.` }]
+        ? [{ file, message: `${reason}: ${shortList(calls.map((call) => titleOf(call) ?? '…'))}.` }]
         : [];
     return [
       ...note(named, 'Left out with `--skip-tests`'),

@@ -6,7 +6,7 @@ import { toWorkspace } from '../../runner/checks/reachable-files.ts';
 import { CourseError } from '../../shared/domain/course-error.ts';
 import type { Files } from '../../shared/domain/files.ts';
 import type { Report, TestReport } from '../../shared/domain/report.ts';
-import { plural } from '../../shared/domain/format.ts';
+import { plural, shortList } from '../../shared/domain/format.ts';
 import { compileModule } from '../../grading/compile/compile.ts';
 import type { RunEvent } from '../../grading/core/events.ts';
 import { grade } from '../../grading/core/grade.ts';
@@ -22,7 +22,7 @@ import type { ConvertedSuite } from './convert/kata-files.ts';
 import { commentOutTests, sitesOf, type TestSite } from './convert/test-sites.ts';
 import { copyImages, writeDraft, type Draft } from './draft.ts';
 import { explainFailedSolution, explainPassingStarter } from './explain-runs.ts';
-import { listTitles, type Finding } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { withoutComments } from '../../shared/loaders/files/syntax.ts';
 
 export interface Proof {
@@ -179,7 +179,7 @@ async function proveUnsolved(
   else if (free.length > 0)
     notes.push({
       file,
-      message: `Empty functions pass ${plural(free.length, 'test')}, which would earn points with partial credit: ${listTitles(free.map(titleOf))}.`,
+      message: `Empty functions pass ${plural(free.length, 'test')}, which would earn points with partial credit: ${shortList(free.map(titleOf))}.`,
     });
   if (obstacles.length > 0 || suite !== draft.suites[0]) return;
   draft.samples = await chooseSample(draft, suite, kata, [empty, starter]);

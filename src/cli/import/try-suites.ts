@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { unescape } from 'node:querystring';
-import { codeList, plural } from '../../shared/domain/format.ts';
+import { codeList, plural, shortList } from '../../shared/domain/format.ts';
 import { inputLimits, mib } from '../../shared/domain/input/limits.ts';
 import { isImageName } from '../../shared/loaders/files/readme.ts';
 import { declaredVersions } from '../../runner/loaders/packages/package-bundle.ts';
@@ -13,7 +13,7 @@ import { snapshotFileOf, toKataFiles } from './convert/kata-files.ts';
 import { createSolutionDetector } from './convert/solution-detector.ts';
 import type { TestSite } from './convert/test-sites.ts';
 import type { Draft } from './draft.ts';
-import { listTitles, pathIn, type Finding } from './finding.ts';
+import { pathIn, type Finding } from './finding.ts';
 import { findInstructions } from './layout/instructions.ts';
 import { isJavaScript } from './layout/names.ts';
 import { jasmineAdvice, usesJasmine } from './layout/other-frameworks.ts';
@@ -201,7 +201,7 @@ function versionNotes(packages: string[], suite: string): Finding[] {
 function codeNotes({ code, unused }: Exercise): Finding[] {
   const notes: Finding[] = [];
   if (unused.length > 0) {
-    const names = listTitles(unused.map(({ path }) => basename(path)));
+    const names = shortList(unused.map(({ path }) => basename(path)));
     notes.push({
       message: `Left out, because only an index file uses them: ${names}. To give learners one, add \`--helpers\`.`,
     });
@@ -228,8 +228,7 @@ function codeNotes({ code, unused }: Exercise): Finding[] {
 }
 
 function suiteNotes({ suites, leftOut }: Draft): Finding[] {
-  const list = (sites: readonly TestSite[]): string =>
-    listTitles(sites.map(({ path }) => path.at(-1) ?? '…'));
+  const list = (sites: readonly TestSite[]): string => shortList(sites.map(({ path }) => path.at(-1) ?? '…'));
   return suites.flatMap(({ source, sites, text }) => {
     const enabled = sites.filter((site) => site.isSkipped && !leftOut.has(site));
     const todos = sites.filter(({ isTodo }) => isTodo);

@@ -25,6 +25,16 @@ export function formatList(items: readonly (string | number)[], conjunction = 'a
 export const codeList = (names: Iterable<string>, separator = ', '): string =>
   [...names].map((name) => `\`${name}\``).join(separator);
 
+/** Names the first `limit` of `names`, and counts the rest. */
+export function shortList(
+  names: readonly string[],
+  quote = (name: string) => `\`${name}\``,
+  limit = 5,
+): string {
+  const more = names.length - limit;
+  return names.slice(0, limit).map(quote).join(', ') + (more > 0 ? ` and ${String(more)} more` : '');
+}
+
 export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** A simulated time, rounded to significant digits: `230 ms`, `1.2 s`, `3 min`. */

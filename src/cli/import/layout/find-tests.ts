@@ -2,9 +2,10 @@
 import { globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
+import { shortList } from '../../../shared/domain/format.ts';
 import { codeStatements } from '../convert/split-tests.ts';
 import { findTestSites, isTestOrGroup } from '../convert/test-sites.ts';
-import { listTitles, pathIn, type Finding } from '../finding.ts';
+import { pathIn, type Finding } from '../finding.ts';
 import {
   globalReferences,
   hasFunctions,
@@ -134,7 +135,7 @@ function describeCopy(copy: string, dir: string): string {
   const other = `\`${pathIn(dir, starter)}\``;
   const remedy = `To grade with it instead, add \`--tests ${pathIn(dir, copy)}\`.`;
   if (lost.length > 0)
-    return `Left out, although it has tests that ${other} lacks or has in another form: ${listTitles(lost)}. Code that fails only these earns full points. ${remedy}`;
+    return `Left out, although it has tests that ${other} lacks or has in another form: ${shortList(lost)}. Code that fails only these earns full points. ${remedy}`;
   return essenceOfSuite(copy) === essenceOfSuite(starter)
     ? `Left out, because it is a copy of ${other}.`
     : `Left out, although its data or helpers differ from those of ${other}. ${remedy}`;
