@@ -11,7 +11,7 @@ import { gradeClass } from './grade-class.ts';
 import type { Graders } from './graders/graders.ts';
 import type { KataGrader } from './graders/kata-grader.ts';
 import { hash } from './graders/shared-verdicts.ts';
-import { openLedger } from './results/ledger.ts';
+import { openLedger, readLedger } from './results/ledger.ts';
 import { addResultFile } from './results/result-files.ts';
 import { findCopies, findWithdrawals, withdrawalEnding } from './results/withdrawals.ts';
 import type { ClassKata } from './class-kata.ts';
@@ -144,8 +144,7 @@ export class FakeClass {
 
   /** Withdraws what came from `path`. The reports change with the next command. */
   async withdraw(path: string): Promise<void> {
-    const ledger = await openLedger(this.out);
-    await ledger.close();
+    const ledger = await readLedger(this.out);
     const history = ledger.history();
     const named = findWithdrawals(path, history);
     const copies = named.flatMap((one) => findCopies(one, history));

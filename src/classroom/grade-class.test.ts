@@ -8,7 +8,7 @@ import { parseRoster } from './students/read-roster.ts';
 import { openLedger } from './results/ledger.ts';
 import { withRememberedScoring } from './results/remembered-options.ts';
 import { listResults } from './results/result-files.ts';
-import { readSettings } from './results/settings.ts';
+import { readFolderSettings } from './results/settings.ts';
 import { findWithdrawals } from './results/withdrawals.ts';
 
 const onTime = { 'ada_1_91_counter.ts': full, 'bo_2_92_counter.ts': half };
@@ -223,7 +223,7 @@ it('knows a download by what was sent, if an earlier release gave it another ID'
   const room = new FakeClass();
   const essay = { 'Cy_3_assignsubmission_file/essay.pdf': '' };
   await room.grade({ ...inMoodle(half), ...essay });
-  const [settings] = await readSettings(await listResults(room.out, '.json'));
+  const [settings] = await readFolderSettings(room.out);
   const [id = ''] = settings?.downloads ?? [];
   for (const path of [...(await listResults(room.out)), ...(await listResults(room.out, '.json'))])
     await writeFile(path, (await readFile(path, 'utf8')).replaceAll(id, '0badcafe'));

@@ -9,12 +9,11 @@ import { hash } from './graders/shared-verdicts.ts';
 import { isKnownExport, requireSameAssignment } from './lms/same-assignment.ts';
 import { withColumns } from './lms/same-column.ts';
 import type { Ledger } from './results/ledger.ts';
-import { listResults } from './results/result-files.ts';
 import type { Exercises } from './load-exercises.ts';
 import { openReferenceChecks } from './reference/reference-checks.ts';
 import { reviewSuites } from './reference/review-tests.ts';
 import {
-  readSettings,
+  readFolderSettings,
   saveSettings,
   weightsFor,
   type GradingOptions,
@@ -48,7 +47,7 @@ export async function gradeClass(
   createGraders: typeof openGraders = openGraders,
 ): Promise<{ ok: boolean; term: Term }> {
   const { paths, concurrency, shard = { index: 1, count: 1 }, course = request } = request;
-  const earlier = await readSettings(await listResults(ledger.dir, '.json'), course.renames);
+  const earlier = await readFolderSettings(ledger.dir, course.renames);
   const search = toSearch(request);
   const list = await listClass(paths, search, earlier, ledger);
   const { expected, downloads } = list;

@@ -16,7 +16,7 @@ import { courseRoot } from '../shared/loaders/root.ts';
 import { exerciseOf, readAdjustments } from './adjustments/adjustments.ts';
 import { parseGrade } from './lms/import-file.ts';
 import { listResults } from './results/result-files.ts';
-import { readSettings } from './results/settings.ts';
+import { readFolderSettings } from './results/settings.ts';
 import { clean, parseTable } from './students/read-roster.ts';
 import { parseLmsName } from './submissions/lms-file-names.ts';
 import { openZip } from './submissions/read-zip.ts';
@@ -93,7 +93,7 @@ const listNames = { roster: ['roster.csv'], groups: ['groups.csv', 'teams.csv'] 
 async function findUnusedLists(paths: ClassPaths): Promise<string[]> {
   const { downloads, out } = paths;
   if (out === undefined) return [];
-  const remembered = await readSettings(await listResults(out, '.json'));
+  const remembered = await readFolderSettings(out);
   const folders = [
     courseRoot,
     join(courseRoot, 'content'),

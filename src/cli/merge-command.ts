@@ -13,7 +13,7 @@ import { formatRow } from '../classroom/format-row.ts';
 import { openGraders } from '../classroom/graders/graders.ts';
 import { requireSameAssignment } from '../classroom/lms/same-assignment.ts';
 import { withColumns } from '../classroom/lms/same-column.ts';
-import { openLedger } from '../classroom/results/ledger.ts';
+import { openLedger, readLedger } from '../classroom/results/ledger.ts';
 import { listResults, resultsFolder } from '../classroom/results/result-files.ts';
 import { loadExercises } from '../classroom/load-exercises.ts';
 import {
@@ -23,6 +23,7 @@ import {
 } from '../classroom/results/remembered-options.ts';
 import {
   describeChanges,
+  readFolderSettings,
   readSettings,
   saveSettings,
   settingsOf,
@@ -72,9 +73,8 @@ export async function mergeCommand(
     katas: options.kata === undefined ? lastKatas : [currentId(options.kata, renames)],
   };
   const earlier = await readSettings(oldestFirst([...found, ...(await listResults(out, '.json'))]), renames);
-  const remembered = await readSettings(await listResults(out, '.json'), renames);
-  const ledger = await openLedger(resolve(out), renames);
-  await ledger.close();
+  const remembered = await readFolderSettings(out, renames);
+  const ledger = await readLedger(resolve(out), renames);
   for (const settings of [...merged, current]) requireSameAssignment(settings, remembered, ledger.list());
   const exercises = toExercises(await loadExercises(folder, {})).map(({ kata }) => kata);
   const known = remembered.flatMap(({ downloads = [] }) => downloads);
@@ -119,7 +119,7 @@ async function keepRememberedScoring(
   given: Partial<Settings>,
   renames: KataRenames,
 ): Promise<string[]> {
-  const all = await readSettings(await listResults(out, '.json'), renames);
+  const all = await readFolderSettings(out, renames);
   const completed: Settings[] = [];
   const notes: string[] = [];
   for (const kata of new Set(remembered.flatMap(({ katas }) => katas))) {
@@ -130,8 +130,7 @@ async function keepRememberedScoring(
     if (settings.weights !== merged.weights || settings.policy !== merged.policy) completed.push(settings);
   }
   if (completed.length === 0) return notes;
-  const ledger = await openLedger(resolve(out), renames);
-  await ledger.close();
+  const ledger = await readLedger(resolve(out), renames);
   for (const settings of joinEqualSettings(completed, all)) await saveSettings(ledger, settings);
   return notes;
 }
@@ -157,7 +156,7 @@ export async function rewriteReports(
   const { renames } = loaded;
   const kata = options.kata && currentId(options.kata, renames);
   const ledger = await openLedger(resolve(out), renames);
-  const earlier = await readSettings(await listResults(out, '.json'), renames);
+  const earlier = await readFolderSettings(out, renames);
   const graded = [...new Set(ledger.list().map((one) => one.kata ?? ''))];
   if (kata !== undefined && !graded.includes(kata) && !defaultKatas.includes(kata))
     throw new CourseError(`There are no results for \`${kata}\``, `There are for: ${graded.join(', ')}.`);

@@ -1,7 +1,7 @@
 import { prepareAdjustments } from '../classroom/adjustments/adjustments.ts';
-import { openLedger } from '../classroom/results/ledger.ts';
-import { addResultFile, listResults } from '../classroom/results/result-files.ts';
-import { readSettings, settingsOf } from '../classroom/results/settings.ts';
+import { readLedger } from '../classroom/results/ledger.ts';
+import { addResultFile } from '../classroom/results/result-files.ts';
+import { readFolderSettings, settingsOf } from '../classroom/results/settings.ts';
 import {
   afterWithdrawals,
   describeDownload,
@@ -35,8 +35,7 @@ export async function withdrawCommand(
   // A mistake in any of these must be found before anything is withdrawn.
   const given = await readGradingOptions(options);
   const separator = readSeparator(options);
-  const ledger = await openLedger(out, renames);
-  await ledger.close();
+  const ledger = await readLedger(out, renames);
   const history = ledger.history();
   const named = paths.flatMap((path) => findWithdrawals(path, history, kata));
   const withdrawals = [...named, ...named.flatMap((one) => findCopies(one, history))];
@@ -60,7 +59,7 @@ export async function withdrawCommand(
     .map(({ download }) => download)
     .filter((id) => !remaining.some((one) => downloadsOf(one).includes(id)));
   const [firstKata = ''] = katas;
-  const last = settingsOf(await readSettings(await listResults(out, '.json'), renames), firstKata);
+  const last = settingsOf(await readFolderSettings(out, renames), firstKata);
   // An interrupted command need not be finished if all of its downloads are gone.
   const isVoid = last?.downloads?.every((id) => gone.includes(id));
   await rewriteReports(folder, options, { ...given, shards: isVoid ? noShards : undefined }, [...katas]);

@@ -3,7 +3,7 @@ import { openGradebook, type Gradebook } from '../students/gradebook.ts';
 import { withTeams } from '../students/roster.ts';
 import { exerciseOf } from './adjustments.ts';
 import type { GradesOf } from './merge-adjustments.ts';
-import { openLedger } from '../results/ledger.ts';
+import { readLedger } from '../results/ledger.ts';
 import type { StoredEntry } from '../results/ledger-entry.ts';
 import { withRemembered } from '../results/remembered-options.ts';
 import type { Settings } from '../results/settings.ts';
@@ -36,11 +36,7 @@ export function adjustedGrades(
 
 async function readAttempts(folders: readonly string[], renames: KataRenames): Promise<StoredEntry[]> {
   const lists: StoredEntry[][] = [];
-  for (const folder of folders) {
-    const ledger = await openLedger(folder, renames);
-    await ledger.close();
-    lists.push(ledger.list());
-  }
+  for (const folder of folders) lists.push((await readLedger(folder, renames)).list());
   return lists.flat();
 }
 

@@ -1,7 +1,7 @@
 /** Records which work an instructor could have seen when they set a student's points, so that later work is noticed. */
 import { indexBy } from '../../shared/domain/group-by.ts';
 import { hash } from '../graders/shared-verdicts.ts';
-import { openLedger } from '../results/ledger.ts';
+import { readLedger } from '../results/ledger.ts';
 import { addResultFile, listResults, readJsonFiles } from '../results/result-files.ts';
 import { downloadsOf } from '../results/withdrawals.ts';
 import { cellsOf, readAdjustments, type Adjustment } from './adjustments.ts';
@@ -34,8 +34,7 @@ export async function findNewOverrides(folders: readonly string[]): Promise<Over
       .map(hashOf)
       .filter((row) => !recorded.has(row));
     if (rows.length === 0) continue;
-    const ledger = await openLedger(folder);
-    await ledger.close();
+    const ledger = await readLedger(folder);
     found.push({ rows, downloads: [...new Set(ledger.history().flatMap(downloadsOf))] });
   }
   return found;

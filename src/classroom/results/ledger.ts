@@ -89,6 +89,13 @@ export async function openLedger(dir: string, renames?: KataRenames): Promise<Le
   };
 }
 
+/** The ledger in `dir` with its files closed, for a caller that loads and adds no entry. */
+export async function readLedger(dir: string, renames?: KataRenames): Promise<Ledger> {
+  const ledger = await openLedger(dir, renames);
+  await ledger.close();
+  return ledger;
+}
+
 /** Returns a function that adds a line to this run's own file. The first call creates it, and adds it to `handles`. */
 function createAppender(dir: string, handles: FileHandle[]): (entry: LedgerLine) => Promise<LineLocation> {
   let ownFile: Promise<FileHandle> | undefined;

@@ -7,7 +7,7 @@ import {
   type Scoring,
 } from '../../shared/domain/scoring/scoring.ts';
 import type { Ledger } from './ledger.ts';
-import { addResultFile, readJsonFiles } from './result-files.ts';
+import { addResultFile, listResults, readJsonFiles } from './result-files.ts';
 import { withoutNames } from '../students/moodle-worksheet.ts';
 import type { Roster } from '../students/roster.ts';
 import type { AttemptPolicy, Student } from '../students/student.ts';
@@ -61,6 +61,9 @@ export async function readSettings(paths: readonly string[], renames?: KataRenam
     columns: columns && renamed(columns),
   }));
 }
+
+export const readFolderSettings = async (dir: string, renames?: KataRenames): Promise<Settings[]> =>
+  readSettings(await listResults(dir, '.json'), renames);
 
 /** Under anonymous marking, the roster is stored without its names. `expected` are not yet in the ledger. */
 export async function saveSettings(

@@ -2,8 +2,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeFiles } from '../../runner/loaders/katas/kata-fixture.ts';
 import { FakeClass, full, half, reportOf, stageOf } from '../fake-class-fixture.ts';
-import { listResults } from '../results/result-files.ts';
-import { readSettings } from '../results/settings.ts';
+import { readFolderSettings } from '../results/settings.ts';
 import { readTable } from '../term-fixture.ts';
 import { readRoster } from './read-roster.ts';
 import type { Roster } from './roster.ts';
@@ -127,7 +126,7 @@ it('stores a worksheet without names under anonymous marking, and can still fill
   const download = { 'Participant_7_assignsubmission_file/counter.ts': half };
   const { printed } = await room.grade(download, { roster });
   expect(printed).toMatchObject([{ submission: 'Participant 7', late: true }]);
-  expect(JSON.stringify(await readSettings(await listResults(room.out, '.json')))).not.toContain('Zora');
+  expect(JSON.stringify(await readFolderSettings(room.out))).not.toContain('Zora');
   room.lastWord = 'two';
   await room.grade(download, { roster });
   expect(await imported(room, 'moodle')).toEqual(['Participant 7: 20']);
