@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { unescape } from 'node:querystring';
+import { maxTimeoutMs } from './convert/mocha.ts';
 import { codeList, plural, shortList } from '../../shared/domain/format.ts';
 import { inputLimits, mib } from '../../shared/domain/input/limits.ts';
 import { isImageName } from '../../shared/loaders/files/readme.ts';
@@ -52,8 +53,6 @@ export interface Attempt extends Proof {
   draft?: Draft;
 }
 
-/** The most that `kata.json` allows. */
-const maxTestMs = 60_000;
 const usualSuiteMs = 30_000;
 /** The Markdown parser needs quadratic time for some texts. */
 const maxInstructionBytes = 100_000;
@@ -98,7 +97,7 @@ export async function trySuites(
   }));
   const brief = toBrief(pages, createSolutionDetector(files.solution, files.starter));
   const configured = exercise.suites.flatMap(({ path, setupFiles }) => [path, ...setupFiles]);
-  const testMs = Math.min(Math.max(...configured.map((path) => readTestSettings(path).testMs)), maxTestMs);
+  const testMs = Math.min(Math.max(...configured.map((path) => readTestSettings(path).testMs)), maxTimeoutMs);
   const limits = { testMs, suiteMs: Math.max(usualSuiteMs, 2 * testMs) };
   const leftOut = new Set(files.suites.flatMap(({ sites }) => sites).filter(({ isTodo }) => isTodo));
   const slug = basename(destination);

@@ -317,13 +317,11 @@ function discardHookResults(tree: ts.SourceFile): TextEdit[] {
     if (!hook || !body) return [];
     if (isCallback(hook) && !ts.isBlock(body)) return [...asAsync(hook), ...wrap(body, '{ await (', '); }')];
     const isOwnReturn = (node: ts.Node): boolean =>
-      ts.isReturnStatement(node) && ts.findAncestor(node, isFunction) === body.parent;
+      ts.isReturnStatement(node) && ts.findAncestor(node, ts.isFunctionLike) === body.parent;
     const returns = !ts.isBlock(body) || descendants(body).some(isOwnReturn);
     return returns ? wrap(hook, 'async () => { await (', ')(); }') : [];
   });
 }
-
-const isFunction = (node: ts.Node): boolean => ts.isFunctionLike(node);
 
 /** Jest's `toThrow(new Error(message))` compares only the message. Vitest's also compares the class. */
 function compareErrorsByMessage(tree: ts.SourceFile): TextEdit[] {

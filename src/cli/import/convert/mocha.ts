@@ -14,7 +14,7 @@ import {
   type TextEdit,
 } from '../../../shared/loaders/files/syntax.ts';
 import { bindImports, findImports } from './imports.ts';
-import { isGroup, isHook, isTest, isTestOrGroup } from './test-sites.ts';
+import { groupsAround, isGroup, isHook, isTest, isTestOrGroup } from './test-sites.ts';
 
 const renamedFunctions = new Map([
   ['context', 'describe'],
@@ -172,12 +172,6 @@ export function millisecondsOf(node: ts.Node): number | undefined {
   const right = millisecondsOf(node.right);
   if (left === undefined || right === undefined) return undefined;
   return { '+': left + right, '*': left * right }[node.operatorToken.getText()];
-}
-
-/** The groups that contain a node, from the inside out. */
-function groupsAround(node: ts.Node): ts.CallExpression[] {
-  const group = ts.findAncestor(node.parent, isGroup);
-  return group ? [group, ...groupsAround(group)] : [];
 }
 
 /** Hooks and tests share values through `this`. Each group has its own, which inherits from that of the group around it. */

@@ -68,7 +68,7 @@ export function findTestSites(root: ts.Node): TestSite[] {
   return descendants(root)
     .filter(isTest)
     .map((call) => {
-      const calls = withGroups(call);
+      const calls = [...groupsAround(call).toReversed(), call];
       return {
         call,
         path: calls.map(literalTitle),
@@ -78,9 +78,10 @@ export function findTestSites(root: ts.Node): TestSite[] {
     });
 }
 
-function withGroups(call: ts.CallExpression): ts.CallExpression[] {
-  const group = ts.findAncestor(call.parent, isGroup);
-  return group ? [...withGroups(group), call] : [call];
+/** The groups that contain a node, from the inside out. */
+export function groupsAround(node: ts.Node): ts.CallExpression[] {
+  const group = ts.findAncestor(node.parent, isGroup);
+  return group ? [group, ...groupsAround(group)] : [];
 }
 
 function literalTitle(call: ts.CallExpression): string | undefined {

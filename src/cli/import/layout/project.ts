@@ -96,10 +96,11 @@ function aliasTargets(dir: string, specifier: string): string[] {
   return [...byAlias, ...byPaths, ...byManifest];
 }
 
-/** The settings in a configuration file, at any depth, by name. */
-function settingsIn(config: string): Map<string, ts.PropertyAssignment[]> {
+/** Looks up the values that a setting has in a configuration file, at any depth. */
+function settingsIn(config: string): (key: string) => ts.Expression[] {
   const { text, tree } = readSource(config);
-  return groupSettings(/\.[cm]?[jt]s$/.test(config) ? tree : analyse(`(${text})`).tree);
+  const settings = groupSettings(/\.[cm]?[jt]s$/.test(config) ? tree : analyse(`(${text})`).tree);
+  return (key) => (settings.get(key) ?? []).map(({ initializer }) => initializer);
 }
 
 const groupSettings = oncePerNode((tree: ts.SourceFile) =>
@@ -114,9 +115,7 @@ const stringsIn = (value: ts.Node): string[] =>
 
 /** Where the aliases of Jest, Vite and Node lead. A value such as `resolve(__dirname, 'src')` is read as its strings. */
 function followAliases(config: string, specifier: string): string[] {
-  const settings = settingsIn(config);
-  const valuesOf = (key: string): ts.Expression[] =>
-    (settings.get(key) ?? []).map(({ initializer }) => initializer);
+  const valuesOf = settingsIn(config);
   const entriesOf = (key: string): Alias[] =>
     valuesOf(key)
       .flatMap((value) =>
@@ -124,8 +123,8 @@ function followAliases(config: string, specifier: string): string[] {
       )
       .map((entry) => [keyOf(entry), stringsIn(entry.initializer)]);
   const listed = valuesOf('replacement').map((value) => {
-    const find = settings.get('find')?.find(({ parent }) => parent === value.parent.parent);
-    return [find ? stringsIn(find).join() : '', stringsIn(value)] as const;
+    const find = valuesOf('find').find(({ parent }) => parent.parent === value.parent.parent);
+    return [find ? stringsIn(find.parent).join() : '', stringsIn(value)] as const;
   });
   const byPrefix = [...entriesOf('alias'), ...entriesOf('_moduleAliases'), ...listed].flatMap(
     ([name, parts]) =>
@@ -205,9 +204,7 @@ function usesMocha(suite: string): boolean {
 export function readTestSettings(suite: string): TestSettings {
   const [config = suite] = findAbove(dirname(suite), ...configNames, 'package.json');
   const { text, tree } = readSource(suite);
-  const settings = settingsIn(config);
-  const valuesOf = (key: string): ts.Expression[] =>
-    (settings.get(key) ?? []).map(({ initializer }) => initializer);
+  const valuesOf = settingsIn(config);
   const setupFiles = ['setupFiles', 'setupFilesAfterEnv']
     .flatMap(valuesOf)
     .flatMap(stringsIn)
