@@ -116,7 +116,6 @@ async function packInto(dir: string): Promise<string> {
 async function copyShared(dir: string): Promise<void> {
   const isShared = (path: string): boolean => basename(path) !== 'lockstep.png';
   await cp(join(root, 'public'), join(dir, 'public'), { recursive: true, force: false, filter: isShared });
-  await mkdir(join(dir, 'katas'), { recursive: true });
   for (const name of (await listFolder(join(root, 'katas')))?.files ?? []) {
     await cp(join(root, 'katas', name), join(dir, 'katas', name), { force: false });
   }

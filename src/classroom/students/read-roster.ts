@@ -127,7 +127,6 @@ export function parseTable(text: string): { delimiter: string; records: string[]
         record_delimiter: ['\r\n', '\n', '\r'],
         relax_column_count: true,
         relax_quotes: true,
-        ltrim: false,
       }).filter((record) => record.some((cell) => clean(cell) !== ''));
       const split = records.filter(({ length }) => length > 1).length / Math.max(1, records.length);
       const known = records

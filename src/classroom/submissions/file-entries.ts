@@ -1,7 +1,7 @@
 import { readFile, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeText } from '../../shared/domain/decode-text.ts';
-import { inputLimits } from '../../shared/domain/input/limits.ts';
+import { inputLimits, mib } from '../../shared/domain/input/limits.ts';
 import { isJunkFile } from '../../shared/domain/junk-files.ts';
 import type { LmsAttempt } from '../students/student.ts';
 
@@ -17,8 +17,6 @@ export interface FileEntry {
   /** What the LMS's name for the file says. */
   attempt?: LmsAttempt;
 }
-
-const mib = 1_048_576;
 
 export const tooLargeError = (limit: number): Error =>
   new RangeError(`it is larger than the limit of ${String(limit / mib)} MiB`);

@@ -4,7 +4,7 @@ import { z } from '../../shared/domain/zod.ts';
 import { inputLimits } from '../../shared/domain/input/limits.ts';
 import { groupBy } from '../../shared/domain/group-by.ts';
 import { type FileEntry } from './file-entries.ts';
-import { folderOf, sharedPrefix } from './learner-names.ts';
+import { folderOf } from './learner-names.ts';
 import { lmsStudent } from './lms-file-names.ts';
 import { joinSource, type HandIn } from './submission.ts';
 
@@ -17,17 +17,14 @@ const recordSchema = z.object({
 });
 const metadataSchema = z.record(z.string(), recordSchema);
 
-/** Splits Gradescope's export, where each `submission_301/` is described in one YAML file. */
+/** Splits Gradescope's export, where each `submission_301/` is described in one YAML file. All `files` are in `root`. */
 export async function splitGradescope(
   files: readonly FileEntry[],
   source: string,
+  root: string,
 ): Promise<{ handIns: HandIn[]; rest: FileEntry[] }> {
   const handIns: HandIn[] = [];
   const taken = new Set<FileEntry>();
-  const root = sharedPrefix(
-    files.map(({ path }) => path),
-    '/',
-  );
   for (const metadata of files.filter(({ path }) => `/${path}`.endsWith(`/${metadataName}`))) {
     const dir = folderOf(metadata.path);
     // Anywhere else, a student could have written it.

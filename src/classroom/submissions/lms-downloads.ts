@@ -19,11 +19,9 @@ export async function splitLmsDownloads(
   files: readonly FileEntry[],
   source: string,
 ): Promise<{ handIns: HandIn[]; rest: FileEntry[] }> {
-  const { handIns, rest } = await splitGradescope(files, source);
-  const root = sharedPrefix(
-    files.map(({ path }) => path),
-    '/',
-  );
+  const paths = files.map(({ path }) => path);
+  const root = sharedPrefix(paths, '/');
+  const { handIns, rest } = await splitGradescope(files, source, root);
   const taken = new Set<FileEntry>();
   for (const [dir, all] of groupBy(rest.flatMap(identify), (file) => file.dir)) {
     const students = new Set(all.map(({ student }) => student.key));
