@@ -37,6 +37,9 @@ const resultOptions = [
   option('--separator <name>', 'comma, semicolon or tab, for grades.csv (default: by the locale)'),
 ];
 
+/** The options of the commands that only write the reports again. */
+const reportOptions = [...studentOptions, ...resultOptions, jsonLinesOption, katasOption];
+
 const gradeOptions = [
   singleOption('--kata <slug>', 'grade only this kata; required where file names match several katas'),
   singleOption(
@@ -105,10 +108,7 @@ export const teacherCommands = {
         '--kata <slug>',
         'the kata that the options are for (default: those that were graded last)',
       ),
-      ...studentOptions,
-      ...resultOptions,
-      jsonLinesOption,
-      katasOption,
+      ...reportOptions,
     ],
     run: namingUnusedFiles('class', async (folders, options) =>
       (await import('../merge-command.ts')).mergeCommand(await katasFolder(options), folders, options),
@@ -122,10 +122,7 @@ export const teacherCommands = {
     options: [
       { ...option('--out <folder>', 'the folder that it was graded into (required)'), required: true },
       singleOption('--kata <slug>', 'withdraw it only from this kata'),
-      ...studentOptions,
-      ...resultOptions,
-      jsonLinesOption,
-      katasOption,
+      ...reportOptions,
     ],
     run: namingUnusedFiles('class', async (paths, options) =>
       (await import('../withdraw-command.ts')).withdrawCommand(await katasFolder(options), paths, options),
