@@ -7,7 +7,6 @@ import { describePageDifferences } from '../classroom/page-differences.ts';
 import {
   scoredFailures,
   describeReferenceFailures,
-  driftedPaths,
   findReference,
   listReferenceFailures,
 } from '../classroom/reference/reference-verdict.ts';
@@ -69,12 +68,7 @@ async function warnAboutReference(course: Exercises, id: string, weights?: Weigh
       report ? listReferenceFailures(report) : [],
     );
     if (failures.length === 0) return;
-    const cause = describeReferenceFailures(
-      id,
-      'typescript',
-      failures,
-      driftedPaths(course, id, 'typescript'),
-    );
+    const cause = describeReferenceFailures(course, id, 'typescript', failures);
     console.error(`This autograder may deduct points from correct work. ${cause}`);
   } finally {
     await graders.close();

@@ -117,7 +117,7 @@ export async function openReferenceChecks(
       if (!report || !kata || !check) return entry;
       const failures = scoredFailures(kata, check.failures);
       const drifted = driftedPaths(course, check.kata, check.language);
-      if (failures.length > 0) warnings.add(describeCheck(check, failures, drifted));
+      if (failures.length > 0) warnings.add(describeCheck(course, check, failures));
       const reached = failures.find((failure) => hasReached(report, failure));
       if (!reached || check.isTrusted || entry.isOverridden) return entry;
       const cause = drifted.length > 0 ? ` with the starter’s ${codeList(drifted)}` : '';
@@ -128,15 +128,11 @@ export async function openReferenceChecks(
   };
 }
 
-function describeCheck(
-  check: ReferenceCheck,
-  failures: readonly ReferenceFailure[],
-  drifted: readonly string[],
-): string {
+function describeCheck(course: Exercises, check: ReferenceCheck, failures: ReferenceFailure[]): string {
   const { kata, language, isFault } = check;
   const cause = isFault
     ? `The reference solution of \`${kata}\` could not be run: ${failures.at(-1)?.message ?? ''} Grade again.`
-    : describeReferenceFailures(kata, language, failures, drifted);
+    : describeReferenceFailures(course, kata, language, failures);
   if (check.isTrusted)
     return `${cause} The grades count, because \`--trust-tests\` was given for these tests.`;
   return `${cause} The affected grades are provisional, and left out of the import files and the feedback zips. If the tests are right, pass \`--trust-tests\`.`;

@@ -123,10 +123,10 @@ const maxNamedFailures = 3;
 
 /** Names the first failures of the solution of `slug`, and says how to examine them. */
 export function describeReferenceFailures(
+  course: Exercises,
   slug: string,
   language: ReferenceLanguage,
   failures: readonly ReferenceFailure[],
-  drifted: readonly string[] = [],
 ): string {
   const subject = `The reference solution of \`${slug}\`${language === 'python' ? ' for work in Python' : ''}`;
   const named = failures
@@ -135,6 +135,7 @@ export function describeReferenceFailures(
   const unnamed = failures.length - named.length;
   if (unnamed > 0) named.push(`and ${plural(unnamed, 'more test')}`);
   const outcome = `${subject} fails ${named.join('; ')}.`;
+  const drifted = driftedPaths(course, slug, language);
   if (drifted.length > 0) return `${outcome} ${drifted.map(describeDrift).join('. ')}.`;
   const check = isChallengeId(slug)
     ? `challenge -- check ${slug.replace(/.*\//, '')}`
