@@ -69,21 +69,12 @@ export async function gradeCommand(
   const { counts, ...printers } = createPrinters(course, options);
   const except = [dir, ...[options.roster, options.groups].flatMap((path) => (path ? realPath(path) : []))];
   const { runPrograms, trustTests, json } = options;
-  const request = {
-    ...loaded,
-    ...printers,
-    course,
-    paths,
-    concurrency,
-    except,
-    shard,
-    runPrograms,
-    trustTests,
-  };
+  const run: RunOptions = { ...printers, concurrency, shard, runPrograms };
+  const request = { ...loaded, ...run, course, paths, except, trustTests, options: grading };
 
   let ok: boolean;
   try {
-    const result = await gradeClass({ ...request, options: grading }, ledger);
+    const result = await gradeClass(request, ledger);
     warnAboutUnrecorded(result.term, history);
     await printFindings(result.term, { out, separator, json, isShard: shard !== undefined });
     ok = result.ok;
