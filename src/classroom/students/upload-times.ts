@@ -6,23 +6,17 @@ import { downloadsOf } from '../results/withdrawals.ts';
 import { orderAttempts, type Attempt } from './order-attempts.ts';
 import type { RosterStudent } from './roster.ts';
 
-/** What a worksheet said about a student, and the downloads of the command that had it. */
-export interface Upload {
-  id: string | undefined;
-  submittedAt: string;
-  late: boolean | undefined;
-  downloads: readonly string[];
-}
+type Dated = RosterStudent & { submittedAt: string };
 
-const isDated = (listed: RosterStudent): listed is RosterStudent & { submittedAt: string } =>
-  /^\d{4}-.*T/.test(listed.submittedAt ?? '');
+/** What a worksheet said about a student, and the downloads of the command that had it. */
+export type Upload = Dated & { downloads: readonly string[] };
+
+const isDated = (listed: RosterStudent): listed is Dated => /^\d{4}-.*T/.test(listed.submittedAt ?? '');
 
 /** Looks up the uploads of a participant in the worksheets of `commands`. */
 export function indexUploads(commands: readonly Settings[]): (id: string | undefined) => Upload[] {
   const uploads = commands.flatMap(({ roster, downloads = [] }) =>
-    (roster?.students ?? [])
-      .filter(isDated)
-      .map(({ id, submittedAt, late }) => ({ id, submittedAt, late, downloads })),
+    (roster?.students ?? []).filter(isDated).map((listed) => ({ ...listed, downloads })),
   );
   return indexBy(uploads, ({ id }) => [id]);
 }
