@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Assignment } from '../assignments.ts';
 import type { Exercise } from '../exercise.ts';
 import { toImportCsv } from '../reports/csv.ts';
 import { parseRoster } from '../students/read-roster.ts';
@@ -144,7 +145,10 @@ describe('an ambiguous roster', () => {
     ...slugs: string[]
   ): string => {
     const exercises = ['one', 'two'].map((slug) => ({ kata: { ...kata, slug } }));
-    return reviewRosters([{ settings, exercises, isCurrent: true }], new Set(slugs)).join('\n');
+    return reviewRosters(
+      [{ settings, exercises, isCurrent: true } as unknown as Assignment],
+      new Set(slugs),
+    ).join('\n');
   };
 
   it('names each matching assignment in Canvas', () => {

@@ -1,5 +1,6 @@
 /** Warnings about the parts of `--roster`, `--groups` and `--column` that have no effect, or are ambiguous. */
 import { codeList } from '../../shared/domain/format.ts';
+import type { Assignment } from '../assignments.ts';
 import type { Exercise } from '../exercise.ts';
 import { findAssignment } from '../lms/canvas.ts';
 import { columnOf, type Settings } from '../results/settings.ts';
@@ -8,22 +9,16 @@ import { teamKey } from './match-roster.ts';
 import { describeUnreadColumns } from './read-roster.ts';
 import { keyInGroups, keysOnRoster } from './roster.ts';
 
-interface ListedAssignment {
-  settings: Pick<Settings, 'roster' | 'groups' | 'column' | 'columns'>;
-  exercises: readonly { kata: Exercise }[];
-  isCurrent: boolean;
-}
-
 /** `graded` are the exercises that have attempts. */
 export function reviewRosters(
-  assignments: readonly ListedAssignment[],
+  assignments: readonly Assignment[],
   graded: ReadonlySet<string | undefined>,
 ): string[] {
   const current = assignments.filter(({ isCurrent }) => isCurrent);
   return [...new Set(current.flatMap(describeUnused)), ...describeSharedColumns(assignments, graded)];
 }
 
-function describeUnused({ settings: { roster, groups, column } }: ListedAssignment): string[] {
+function describeUnused({ settings: { roster, groups, column } }: Assignment): string[] {
   if (!roster) return [];
   const warnings = describeUnreadColumns(roster).map((text) => `\`--roster\`: ${text}`);
   const keys = new Set(roster.students.flatMap((one) => keysOnRoster(one, roster)));
@@ -48,7 +43,7 @@ function describeUnused({ settings: { roster, groups, column } }: ListedAssignme
 
 /** Finds the exercises whose imports would overwrite each other in the LMS. */
 function describeSharedColumns(
-  assignments: readonly ListedAssignment[],
+  assignments: readonly Assignment[],
   graded: ReadonlySet<string | undefined>,
 ): string[] {
   const imports = assignments.flatMap(({ settings, exercises }) =>
@@ -63,7 +58,7 @@ function describeSharedColumns(
 }
 
 /** Where an exercise's import goes, and the option that chooses that. `key` is equal for the same place. */
-function findTarget(kata: Exercise, settings: ListedAssignment['settings']) {
+function findTarget(kata: Exercise, settings: Settings) {
   const { slug } = kata;
   const { roster } = settings;
   // Moodle's participant numbers differ between assignments.
