@@ -49,14 +49,15 @@ async function importedPoints(course: string): Promise<(string | undefined)[][]>
 
 // The guide's commands are for a POSIX shell.
 describe.skipIf(process.platform === 'win32')('followed word for word in a new course', () => {
-  test('“Your first kata” gives a kata that passes its check', async () => {
-    const steps = await guideSteps('your-first-kata.md');
+  test('“Your first kata” gives a kata that passes its check, also after “Add Python to a kata”', async () => {
+    const steps = [...(await guideSteps('your-first-kata.md')), ...(await guideSteps('python.md'))];
     const outputs = await follow(await createCourse(), steps);
     const printed = outputs.filter((output) => output !== '');
-    expect(printed).toHaveLength(3);
+    expect(printed).toHaveLength(4);
     for (const output of printed.slice(1)) expect(output).toMatch(/\n\d+ passed, 0 failed\n$/);
     expect(printed[1]).toContain('add it to `impostors.yaml`');
     expect(printed[2]).toMatch(/`linear` is caught by `doubles the delay`[^]*stays at five seconds/);
+    expect(printed[3]).toContain('✓ Python: the solution passes every stage');
   });
 
   test('“A distributed kata” gives a cluster kata that passes its check', async () => {
