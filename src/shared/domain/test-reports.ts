@@ -22,3 +22,7 @@ export function failuresIn(report: Report): { place: string; failure: Failure }[
   ]);
   return report.death ? [...inStages, { place: 'the run', failure: report.death }] : inStages;
 }
+
+/** One line for each failure, with its place. */
+export const describeFailures = (report: Report): string[] =>
+  failuresIn(report).map(({ place, failure }) => `${place}: ${firstLine(failure)}`);

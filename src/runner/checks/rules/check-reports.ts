@@ -1,4 +1,5 @@
 import {
+  describeFailures,
   describeTest,
   failuresIn,
   firstLine,
@@ -81,10 +82,6 @@ export function checkSamples(
     ...abnormal.map(({ place, failure }) => `on the starter: ${place}: ${firstLine(failure)}`),
   ];
 }
-
-/** One line for each failure, with its place. */
-export const describeFailures = (report: Report): string[] =>
-  failuresIn(report).map(({ place, failure }) => `${place}: ${firstLine(failure)}`);
 
 function failureReasons(report: Report): string[] {
   const failures = describeFailures(report);

@@ -3,7 +3,7 @@ import { coreState } from '../../../shared/domain/kata/core-tests.ts';
 import type { Report } from '../../../shared/domain/report.ts';
 import type { StageSolution } from '../../loaders/katas/variants/stage-solutions.ts';
 import type { KataTrial } from '../trials.ts';
-import { describeFailures } from './check-reports.ts';
+import { describeFailures } from '../../../shared/domain/test-reports.ts';
 
 export const stageSolutionTitle = (stage: string): string =>
   `the solution of stage \`${stage}\` passes the core tests and samples so far, and fails the next stage, if any`;
