@@ -34,18 +34,23 @@ const MARKER_TIMEOUT_MS = 500;
 /** Whether `reportedRejections` caused this rejection. Listeners must ignore it. */
 export const isMarker = (reason: unknown): boolean => markers.has(reason as object);
 
+/** Set until a late marker arrives. If a container loses rejections, every test would otherwise wait for the timeout. */
+let isMarkerOverdue = false;
+
 /** Rejections are reported in order, so all earlier ones have been reported once a new one has. */
 const awaitMarker = (): Promise<void> =>
   new Promise((resolve) => {
     const marker = new Error('This rejection only marks a point in time.');
-    const done = (): void => {
+    const timer = setTimeout(() => {
+      isMarkerOverdue = true;
+      resolve();
+    }, MARKER_TIMEOUT_MS);
+    const unsubscribe = onUnhandledRejection((reason) => {
+      if (reason !== marker) return;
+      isMarkerOverdue = false;
       clearTimeout(timer);
       unsubscribe();
       resolve();
-    };
-    const timer = setTimeout(done, MARKER_TIMEOUT_MS);
-    const unsubscribe = onUnhandledRejection((reason) => {
-      if (reason === marker) done();
     });
     markers.add(marker);
     void Promise.reject(marker);
@@ -60,5 +65,5 @@ let nextTask: (() => Promise<void>) | undefined;
 export async function reportedRejections(): Promise<void> {
   if (setImmediate) await new Promise<void>((done) => setImmediate(done));
   else for (let tasks = 0; tasks < 4; tasks++) await (nextTask ??= createTaskWaiter())();
-  if (isWebContainer) await awaitMarker();
+  if (isWebContainer && !isMarkerOverdue) await awaitMarker();
 }
