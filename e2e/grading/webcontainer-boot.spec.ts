@@ -13,7 +13,7 @@ test('loads nothing where the page is not cross-origin isolated', async ({ conta
   expect(site.requests()).toContain('/plain');
   expect(await containerPage.boot()).toMatchObject({
     state: 'failed',
-    problem: 'not-isolated',
+    reason: expect.stringContaining('cross-origin isolation'),
     canRetry: false,
   });
   expect(site.requests()).toEqual([]);
@@ -26,7 +26,7 @@ test('reports an unreachable host long before the timeout @slow', async ({ conta
   await containerPage.openWithHost(closedHost.origin);
   expect(await containerPage.boot(300_000)).toMatchObject({
     state: 'failed',
-    problem: 'unreachable',
+    reason: expect.stringContaining('could not be reached'),
     canRetry: true,
   });
   expect(await containerPage.frames()).toBe(0);
@@ -35,7 +35,10 @@ test('reports an unreachable host long before the timeout @slow', async ({ conta
 test('boots on a retry when the network is back @slow', async ({ containerPage, page }) => {
   await containerPage.open();
   await page.route('**/headless?*', (route) => route.abort('internetdisconnected'));
-  expect(await containerPage.boot()).toMatchObject({ state: 'failed', problem: 'unreachable' });
+  expect(await containerPage.boot()).toMatchObject({
+    state: 'failed',
+    reason: expect.stringContaining('could not be reached'),
+  });
   await page.unroute('**/headless?*');
   expect(await containerPage.boot()).toEqual({ state: 'ready' });
   expect((await containerPage.grade(requestFor(submissions.passing))).state).toBe('passed');
@@ -59,7 +62,11 @@ test('boots a second container with the site’s API key @slow', async ({ contai
 test('times out on a host that never responds @slow', async ({ containerPage }) => {
   await containerPage.open({ behaviour: 'silent' });
   const status = await containerPage.boot(3_000);
-  expect(status).toMatchObject({ state: 'failed', problem: 'timeout', canRetry: true });
+  expect(status).toMatchObject({
+    state: 'failed',
+    reason: expect.stringContaining('did not start in time'),
+    canRetry: true,
+  });
   expect(status).toHaveProperty('reason', expect.stringContaining('3 s'));
   expect(await containerPage.frames()).toBe(0);
 });
@@ -67,7 +74,11 @@ test('times out on a host that never responds @slow', async ({ containerPage }) 
 test('reports why the host rejected the boot', async ({ containerPage }) => {
   await containerPage.open({ behaviour: 'rejecting' });
   const status = await containerPage.boot();
-  expect(status).toMatchObject({ state: 'failed', problem: 'refused', canRetry: false });
+  expect(status).toMatchObject({
+    state: 'failed',
+    reason: expect.stringContaining('failed to start'),
+    canRetry: false,
+  });
   expect(status).toHaveProperty('reason', expect.stringContaining('Unable to create more instances'));
   expect(await containerPage.frames()).toBe(0);
 });
@@ -75,7 +86,11 @@ test('reports why the host rejected the boot', async ({ containerPage }) => {
 test('reports a missing engine', async ({ containerPage, page }) => {
   await containerPage.open();
   await page.route('**/engine/node.js', (route) => route.fulfill({ status: 404 }));
-  expect(await containerPage.boot()).toMatchObject({ state: 'failed', problem: 'site', canRetry: true });
+  expect(await containerPage.boot()).toMatchObject({
+    state: 'failed',
+    reason: expect.stringContaining('could not be loaded from this site'),
+    canRetry: true,
+  });
   expect(await containerPage.frames()).toBe(0);
 });
 

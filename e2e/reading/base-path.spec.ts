@@ -84,6 +84,7 @@ test('two courses on one origin both migrate an earlier release’s data, and sh
 
   await page.goto(`${outer}offline/`);
   await page.locator('.keep-forget').click();
+  await page.locator('.keep-remove').click();
   await expect(page.locator('.keep-pages')).toBeHidden();
   expect(await page.evaluate((url) => caches.match(url, { ignoreVary: true }).then(Boolean), kata)).toBe(
     true,

@@ -48,7 +48,7 @@ test('runs are independent unless changes are kept, and Reset keeps the text @sl
   await expect(cell.locator('.view-lines')).toContainText('DELETE');
   await expect(await run(cell)).toContainText('DELETE 20000');
   await button(cell, 'Discard my edits').click();
-  await expect(output).toContainText('Seq Scan');
+  await expect(output).toContainText('Index Scan Backward');
   await button(cell, 'Restore my version').click();
   await expect(cell.locator('.view-lines')).toContainText('DELETE');
 });
