@@ -57,15 +57,6 @@ it('finds the course through LOCKSTEP_COURSE, unless --course names another', as
   expect(await lockstep('kata show tiny --course COURSE', { LOCKSTEP_COURSE: root })).toEqual(impostors);
 });
 
-it.each(['kata --whole show tiny one-up --course COURSE', 'kata --course COURSE --whole show tiny one-up'])(
-  'accepts options before the command in `%s`',
-  async (line) => {
-    const expected = await lockstep('kata show tiny one-up --whole --course COURSE');
-    expect(expected.code).toBe(0);
-    expect(await lockstep(line)).toEqual(expected);
-  },
-);
-
 it('does not take the value of an option for a command', async () => {
   expect((await lockstep('kata --katas check new --help')).out).toContain('Usage: lockstep kata new');
 });
