@@ -124,7 +124,8 @@ test('Firefox runs a program on the page, also without the host, and keeps its p
     await expect.poll(() => read('[role=alert]')).toEqual([expect.stringContaining('stage 1')]);
     for (const [path, text] of Object.entries(stageSolutions.at(-1)?.files ?? {})) {
       if (text === starter[path]) continue;
-      await page.click(`[data-tab="${path}"]`);
+      await page.locator('.toolbar button::-p-text(All files)').click();
+      await page.locator(`.own-file button::-p-text(${path})`).click();
       await paste(page, text);
     }
     await expect.poll(() => read('textarea')).toHaveLength(2);

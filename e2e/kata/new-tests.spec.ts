@@ -46,7 +46,12 @@ test.beforeAll(async () => {
   const added = "it('is fair', () => expect(BoundedQueue).toHaveProperty('isFair'));\n";
   await edit(`${kata}/hidden/bound.test.ts`, /$/, added);
   await edit(`${kata}/samples/bounded-queue.test.ts`, /^/, '// A corrected sample.\n');
-  await edit(challenge, /p99Ms: 50/, 'p99Ms: 1');
+  // The students' design has three web servers. The build needs a reference that meets the new budget.
+  await edit(challenge, /budget: 600/, 'budget: 490');
+  const references = join(challenge, '../references.yaml');
+  await edit(references, /instances: 3/, 'instances: 2');
+  await edit(references, /^read-replicas:[^]*/m, '');
+  await edit(join(challenge, '../impostors.yaml'), /from: cache-and-replica/, 'from: cache-aside');
   buildSite(join(temp, 'second'), '/', course);
 });
 

@@ -140,7 +140,8 @@ test('the panes can be resized and are remembered, and a new stage does not take
   const code = page.locator('.code-pane');
   const codeWidth = async (): Promise<number> => (await code.boundingBox())?.width ?? 0;
   const initialWidth = await codeWidth();
-  expect((await code.boundingBox())?.height).toBeGreaterThan(580);
+  // The notice about the earlier mark takes two lines below it.
+  expect((await code.boundingBox())?.height).toBeGreaterThan(560);
   const splitter = page.getByRole('separator', { name: 'Right edge of the side panel' });
   await drag(splitter, { x: 0.32 * 1366, y: 400 });
   await splitter.press('ArrowLeft');

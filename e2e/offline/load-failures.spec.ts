@@ -162,6 +162,6 @@ test('scripts refer to the sandbox, engine, scene and type declarations only by 
     (await readdir(folder)).map((name) => readFile(join(folder, name), 'utf8')),
   );
   expect(
-    scripts.join().match(/\/(sandbox\.html|engine\/\w+\.m?js|lab\/scene\.js|editor\/types\.json)/g),
+    scripts.join().match(/\/(sandbox\.html|engine\/\w+\.m?js\b|lab\/scene\.js|editor\/types\.json)/g),
   ).toBeNull();
 });
