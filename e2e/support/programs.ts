@@ -16,7 +16,8 @@ export const programs = {
   },
   'raft-election': {
     button: 'Reboot the leader',
-    held: /n1 is back, and did not forget its term or vote\. n[2-5] leads term 2/,
+    // Depending on the moment of the click, the first election can end in a split vote.
+    held: /n1 is back, and did not forget its term or vote\. n[1-5] leads term [2-9]/,
     impostor: 'never-syncs',
     broken: 'the term of n1 decreased from 1 to 0',
   },
