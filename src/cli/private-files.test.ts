@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { writeFiles } from '../runner/loaders/katas/kata-fixture.ts';
+import { hasGit } from '../shared/testing/has-git.ts';
 import { tempFolderForTest } from '../shared/testing/temp-folder.ts';
 import { claimAutograder, claimResultFolder } from './private-files.ts';
 
@@ -38,7 +39,7 @@ it.each(['grades.csv', 'index.html'])('refuses the teacher’s own %s among resu
   expect(() => claimResultFolder(dir)).toThrow(`already contains \`${path}\``);
 });
 
-it('hides a new result folder from Git, and one of an earlier release', async () => {
+it.runIf(hasGit)('hides a new result folder from Git, and one of an earlier release', async () => {
   const dir = tempFolderForTest();
   claimResultFolder(join(dir, 'new'));
   await writeFiles(join(dir, 'new'), { ...results, 'grades.xlsx': '' });
@@ -47,7 +48,7 @@ it('hides a new result folder from Git, and one of an earlier release', async ()
   expect(listVisible(dir)).toEqual([]);
 });
 
-it('hides only the results in a folder that has other files', async () => {
+it.runIf(hasGit)('hides only the results in a folder that has other files', async () => {
   const dir = tempFolderForTest();
   await writeFiles(dir, { 'syllabus.md': '', '.gitignore': '*.log', 'a.log': '' });
   claimResultFolder(dir);
@@ -62,7 +63,7 @@ it('writes nothing private into a site', async () => {
   expect(() => claimAutograder(join(dir, 'a.zip'))).toThrow('is published');
 });
 
-it('replaces only an autograder, and hides it from Git', async () => {
+it.runIf(hasGit)('replaces only an autograder, and hides it from Git', async () => {
   const dir = tempFolderForTest();
   const empty = new Uint8Array();
   await writeFiles(dir, { 'mine.zip': '' });

@@ -1,13 +1,13 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { tinyJson, tinyKata, writeFiles } from '../loaders/katas/kata-fixture.ts';
 import { loadKata } from '../loaders/katas/katas.ts';
+import { hasGit } from '../../shared/testing/has-git.ts';
 import { tempFolderForTest } from '../../shared/testing/temp-folder.ts';
 import { releaseReminders } from './release-reminders.ts';
 
-const hasGit = spawnSync('git', ['--version']).status === 0;
 let temp: string;
 let dir: string;
 
