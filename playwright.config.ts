@@ -10,16 +10,16 @@ const { executablePath, args, env } = await findBrowser();
 const port = Number((process.env['LOCKSTEP_TEST_PORT'] ??= String(await freePort())));
 const baseURL = `http://localhost:${String(port)}`;
 
-const anyTag = /@journey|@main|@engine|@slow|@other-browser|@picture/;
+const anyTag = /@gate|@main|@engine|@slow|@other-browser|@picture/;
 
 /** Browser tests against the built site, as a learner gets it. */
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
-  // A tag in a test's title chooses its project. `.ci/run` runs the first three. The longest tests are guarantees, so those start first.
+  // A tag in a test's title chooses its project. `.ci/run` runs the first two. The longest tests are guarantees, so those start first.
   projects: [
     { name: 'guarantees', grepInvert: anyTag, testMatch: guaranteeSpecs },
-    { name: 'journeys', grep: /@journey/ },
+    { name: 'gate', grep: /@gate/ },
     { name: 'main', grep: /@main/ },
     { name: 'equal-verdicts', grep: /@engine/ },
     { name: 'browser', grepInvert: anyTag, testIgnore: guaranteeSpecs },

@@ -48,8 +48,8 @@ it.each([
   ['src/pages/index.astro', 'format unit exercises lint astro main-paths'],
   ['src/shared/ui/split.test.ts', 'format unit exercises lint'],
   ['katas/lru-cache/run.ts', 'tests exercises lint main-paths'],
-  ['src/kit/stories/story.ts', 'browser-gate kata-engine equal-verdicts'],
-  ['src/grading/python/bridge.ts', 'browser-gate kata-engine equal-verdicts'],
+  ['src/kit/stories/story.ts', 'main-paths browser-gate kata-engine equal-verdicts'],
+  ['src/grading/python/bridge.ts', 'main-paths browser-gate kata-engine equal-verdicts'],
   ['src/runner/loaders/bundles/suite-bundle.ts', 'kata-engine'],
   ['src/runner/loaders/bundles/python-pack.ts', 'kata-engine'],
   ['src/grading/programs/stand-in-files.ts', 'kata-engine equal-verdicts'],
@@ -60,8 +60,8 @@ it.each([
   ['ruff.toml', 'format unit exercises lint-languages'],
   ['src/classroom/reports/csv.ts', 'format unit tests exercises lint'],
   ['src/cli/import/import-kata.ts', 'format unit tests exercises lint'],
-  ['src/cli/site/update-site.ts', 'browser-gate'],
-  ['src/shared/browser/storage/tabs-channel.ts', 'browser-gate'],
+  ['src/cli/site/update-site.ts', 'main-paths browser-gate'],
+  ['src/shared/browser/storage/tabs-channel.ts', 'main-paths browser-gate'],
 ])('before a commit, the checks of %s end with “%s”', (file, names) => {
   const { parts } = planFor([file], real, true);
   expect(parts.map(({ name }) => name).join(' ')).toMatch(new RegExp(`${names}$`));

@@ -153,9 +153,7 @@ const triggers: [Part, RegExp][] = [
 
 function projectWideChecks(affected: readonly string[]): Part[] {
   const triggered = triggers.filter(([, pattern]) => affected.some((file) => pattern.test(file)));
-  const parts = triggered.map(([each]) => each);
-  // The one includes the other.
-  return parts.includes(browserGate) ? parts.filter((each) => each !== mainPaths) : parts;
+  return triggered.map(([each]) => each);
 }
 
 function staticChecks(files: readonly string[], isWhole: boolean): Part[] {

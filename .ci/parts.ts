@@ -28,12 +28,9 @@ export const lintLanguages = {
 };
 export const unit = part('unit', 'vitest run --project=unit --project=unit-isolated');
 export const solutions = part('solutions', `${lockstep} kata check --smoke`);
-export const mainPaths = part('main-paths', 'playwright test --project=journeys --project=main');
+export const mainPaths = part('main-paths', 'playwright test --project=gate --project=main');
 /** One run, because Playwright loads every spec whatever it runs. */
-export const browserGate = part(
-  'browser-gate',
-  'playwright test --project=guarantees --project=journeys --project=main',
-);
+export const browserGate = part('browser-gate', 'playwright test --project=guarantees --project=gate');
 export const exercises = part('exercises', 'node .ci/check-exercises.ts');
 
 const mainKatas = 'lru-cache hash-ring raft-election url-shortener ot-editor';
@@ -63,6 +60,7 @@ const required = [
 const beforeRelease = [
   ...engineChecks,
   part('integration', 'vitest run --project=integration'),
+  mainPaths,
   part('browser', 'playwright test --project=browser'),
   part('browser-slow', 'playwright test --project=slow --project=pictures'),
   part('other-browsers', 'playwright test --project=other-browsers'),
@@ -104,4 +102,4 @@ export const groups = {
   all: [...basic, ...required, ...beforeRelease],
 } satisfies Record<string, Part[]>;
 
-export const parts: Part[] = [...groups.all, ...proofs, engineSamples, mainPaths, exercises];
+export const parts: Part[] = [...groups.all, ...proofs, engineSamples, exercises];

@@ -29,6 +29,7 @@ jobs:
           - equal-verdicts
           - guarantees
           - browser-gate
+          - main-paths
           - integration
           - languages
           - suites

@@ -8,7 +8,7 @@ const { solution, impostors } = await loadKata(`${katasDir}/lru-cache`);
 const correct = solution['lru-cache.ts'] ?? '';
 const fifo = impostors.find(({ name }) => name === 'fifo')?.files['lru-cache.ts'] ?? '';
 
-test('a wrong solution gets an explained failure, a correct one passes, and both code and verdict survive a reload @main', async ({
+test('a wrong solution gets an explained failure, a correct one passes, and both code and verdict survive a reload @gate', async ({
   page,
 }) => {
   await openKata(page);
@@ -172,7 +172,7 @@ test('if no WebContainer boots, the Worker gives the verdict and says why only t
   await expect(page.locator('.runtime-note')).toContainText('could not be reached');
 });
 
-test('the hidden suites are never sent as readable text @main', async ({ page }) => {
+test('the hidden suites are never sent as readable text @gate', async ({ page }) => {
   const bodies: Promise<string>[] = [];
   page.on('response', (response) => bodies.push(response.text().catch(() => '')));
   await openKata(page);

@@ -30,7 +30,7 @@ async function download(page: Page, start: () => Promise<void>): Promise<string>
   return file.path();
 }
 
-test('a challenge is failed, replayed and solved by keyboard, and survives a reload and an export @journey', async ({
+test('a challenge is failed, replayed and solved by keyboard, and survives a reload and an export @gate', async ({
   page,
 }) => {
   await page.goto('/lessons/thinking/tiers/');

@@ -109,7 +109,7 @@ test('a link with invalid parameters shows a notice and applies the valid ones',
   await expect(page.getByRole('button', { name: /^Shop/ })).toBeVisible();
 });
 
-test('the browser’s simulation results equal Node’s to the last digit @main', async ({ page }) => {
+test('the browser’s simulation results equal Node’s to the last digit @gate', async ({ page }) => {
   await page.goto('/lab/');
   await expectSameResultsAsNode(page);
 });

@@ -41,9 +41,7 @@ test('a visited lesson opens offline and runs its code, and other pages list wha
   await expect(page.locator('article.lesson')).toBeVisible();
 });
 
-test('first visit, read, run, solve, go offline, keep reading, reconnect, resume @journey', async ({
-  page,
-}) => {
+test('first visit, read, run, solve, go offline, keep reading, reconnect, resume @gate', async ({ page }) => {
   using host = await startChangingHost();
   await wholeJourney(page, host, async (code) => {
     await fillEditor(page, code);

@@ -22,7 +22,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => rm(temp, { recursive: true }));
 
-test('a downloaded folder has the learner’s work, and can be solved outside the checkout with plain Node @journey', async ({
+test('a downloaded folder has the learner’s work, and can be solved outside the checkout with plain Node @gate', async ({
   page,
 }) => {
   await openKata(page);

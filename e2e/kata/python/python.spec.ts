@@ -82,7 +82,7 @@ test('a failed test can be stepped through, and copied for pytest', async ({ pag
   await expect(page.getByRole('tab', { name: 'test_copied.py' })).toBeVisible();
 });
 
-test('Python loads only when chosen, keeps its own code, and its passes count @main', async ({ page }) => {
+test('Python loads only when chosen, keeps its own code, and its passes count @gate', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   await openKata(page, 'percentiles');
