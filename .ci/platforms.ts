@@ -51,8 +51,10 @@ function testOn(platform: Platform, args: string[]): boolean {
 function missingFor({ os }: Platform): string | undefined {
   if (process.platform !== 'linux' || process.arch !== 'x64') return 'Linux on x64';
   if (os === 'linux') return undefined;
-  const lacksProgram = ['wine', 'objcopy'].some((program) => spawnSync(program, ['--version']).error);
-  return lacksProgram ? 'Wine and binutils (in Debian: wine, wine64, binutils)' : undefined;
+  const { stdout } = spawnSync('wine', ['--version'], { encoding: 'utf8' });
+  const [, major = '0'] = /wine-(\d+)/.exec(stdout) ?? [];
+  // Node 26 crashes in Wine 8.
+  return Number(major) < 10 ? 'Wine 10 or newer (in Debian 13: wine, wine64)' : undefined;
 }
 
 const words = process.argv.slice(2);

@@ -1,10 +1,14 @@
 #!/usr/bin/env node
-import { requireNode, runWith } from './launcher.mjs';
+// Plain JavaScript, so that an old Node gets as far as this message.
+const oldestMajor = 26;
+const { node: version } = process.versions;
 
-const node = requireNode();
-if (node === process.execPath) {
-  await import('./strip-types.mjs');
-  await import('../src/cli/lockstep.ts');
-} else {
-  runWith(node, process.argv.slice(1));
+if (Number.parseInt(version, 10) < oldestMajor) {
+  console.error(
+    `Lockstep needs Node ${oldestMajor} or newer, and this is ${version}: install it from https://nodejs.org, and run \`npm ci\` again.`,
+  );
+  process.exit(1);
 }
+
+await import('./strip-types.mjs');
+await import('../src/cli/lockstep.ts');

@@ -9,9 +9,8 @@ export interface Platform {
 }
 
 export const platforms: Platform[] = [
-  // Node 24 crashes in Wine 8.
-  { name: 'windows', os: 'win32', node: '22.18.0', locale: 'en-US', timeZone: 'Europe/Berlin' },
-  { name: 'oldest-node', os: 'linux', node: '22.18.0', locale: 'de-DE', timeZone: 'America/Los_Angeles' },
+  { name: 'windows', os: 'win32', node: '26.15.0', locale: 'en-US', timeZone: 'Europe/Berlin' },
+  { name: 'oldest-node', os: 'linux', node: '26.0.0', locale: 'de-DE', timeZone: 'America/Los_Angeles' },
   // UTC+14
   { name: 'newest-node', os: 'linux', node: '26.15.1', locale: 'sv-SE', timeZone: 'Pacific/Kiritimati' },
 ];

@@ -11,5 +11,5 @@ test('the platform’s system, Node, locale and time zone are in effect', () => 
 
 test('`oldest-node` is the oldest that package.json allows', () => {
   const oldest = platforms.find(({ name }) => name === 'oldest-node');
-  expect(`>=${oldest?.node}`).toBe(`${manifest.engines.node}.0`);
+  expect(`>=${oldest?.node}`).toBe(`${manifest.engines.node}.0.0`);
 });

@@ -69,7 +69,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version-file: .node-version
           cache: npm
       # The oldest versions that Lockstep supports.
       - if: env.TOOLCHAINS == 'true'
@@ -128,7 +128,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version-file: .node-version
           cache: npm
       - run: npm ci
       - run: node e2e/support/diagnostics.ts stackblitz

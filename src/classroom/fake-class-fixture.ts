@@ -41,15 +41,14 @@ export function changeTiny(changes: Partial<ClassKata>): void {
   });
 }
 
-export function stageOf(id: string, outcomes: Record<string, TestOutcome>, message?: string): StageReport {
+export function stageOf(id: string, outcomes: Record<string, TestOutcome>): StageReport {
   const tests = Object.entries(outcomes).map(([name, outcome]) => ({
     id: name,
     stage: id,
     path: [name],
     outcome,
     console: [],
-    failures:
-      outcome === 'failed' ? [{ kind: 'assertion' as const, message: message ?? `Lacks ${name}` }] : [],
+    failures: outcome === 'failed' ? [{ kind: 'assertion' as const, message: `Lacks ${name}` }] : [],
   }));
   const state = tests.every(({ outcome }) => outcome === 'passed') ? 'passed' : 'failed';
   return { id, state, tests, failures: [], console: [] };
@@ -69,8 +68,6 @@ export class FakeClass {
   lastWord = 'three';
   /** The engine crashes on code with this word. */
   crashWord = 'crash';
-  /** The message with which the second stage fails. */
-  failure: string | undefined;
   loadError: Error | undefined;
   /** By default it is the starter, so the course has none. */
   solution = work('');
@@ -85,7 +82,7 @@ export class FakeClass {
     const check = (word: string): TestOutcome => (text.includes(word) ? 'passed' : 'failed');
     return reportOf(
       stageOf('up', { one: check('one'), two: check('two') }),
-      stageOf('down', { last: check(this.lastWord) }, this.failure),
+      stageOf('down', { last: check(this.lastWord) }),
     );
   }
 

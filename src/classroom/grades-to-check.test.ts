@@ -35,13 +35,6 @@ it.each([inFolder, inCanvas, inZip])('never lets a numbered copy count in silenc
   expect(better.warnings).toMatch(/to check. A file of another name was graded as `counter.ts`.*: ada\./);
 });
 
-it('lists work that failed on a global which this Node lacks', async () => {
-  const room = new FakeClass();
-  room.failure = 'Your code threw ReferenceError: URLPattern is not defined';
-  const { warnings } = await room.grade(inZip({ ...rest, 'counter.ts': half }));
-  expect(warnings).toMatch(/to check. This Node lacks `URLPattern`, so grade again with Node 24.*: ada\./);
-});
-
 it('lists failed work that lacks a task file', async () => {
   const room = new FakeClass();
   await room.grade({ 'ada_1_91_counter.ts': full });

@@ -2,7 +2,7 @@
 import { isChallengeId } from '../shared/domain/course/challenge.ts';
 import type { Files } from '../shared/domain/files.ts';
 import { isPass } from '../shared/domain/scoring/points.ts';
-import { findMissingBuiltIn, hasOpenTask, isSameCode } from '../runner/grading.ts';
+import { hasOpenTask, isSameCode } from '../runner/grading.ts';
 import type { LoadedExercise } from './exercise.ts';
 import type { LedgerEntry } from './results/ledger-entry.ts';
 import { starterFor, type KataSetup } from './submissions/setup.ts';
@@ -28,10 +28,6 @@ export function withDoubts(entry: LedgerEntry, exercise?: LoadedExercise): Ledge
   const unfitting = (hasPassed ? [] : (entry.unfitting ?? [])).map(
     (path) => `The work does not fit the current \`${path}\`, so no correction of that file applies`,
   );
-  const parts = entry.report.stages.flatMap((stage) => [stage, ...stage.tests]);
-  const missing = parts.flatMap(({ failures }) =>
-    failures.flatMap(({ message }) => findMissingBuiltIn(message) ?? []),
-  );
   const doubts = [
     ...listDoubts(entry, exercise, hasPassed),
     ...unfitting,
@@ -39,7 +35,6 @@ export function withDoubts(entry: LedgerEntry, exercise?: LoadedExercise): Ledge
     ...renames,
     ...choices,
     ...errors,
-    ...[...new Set(missing)].map((name) => `This Node lacks \`${name}\`, so grade again with Node 24`),
   ];
   return {
     ...entry,

@@ -12,15 +12,13 @@ import { builtInContentDir } from '../shared/loaders/included/built-in.ts';
 const dir = await mkdtemp(join(tmpdir(), 'lockstep new course '));
 afterAll(() => rm(dir, { recursive: true }));
 
-test('a new course contains the running Lockstep as a package, without the pinned Node', async () => {
+test('a new course contains the running Lockstep as a package', async () => {
   await newCourse(dir);
   const tarball = `vendor/lockstep-${manifest.version}.tgz`;
   expect(await readFile(join(dir, 'package.json'), 'utf8')).toContain(`"lockstep": "file:${tarball}"`);
   const paths = execFileSync('tar', ['-tzf', tarball], { cwd: dir, encoding: 'utf8' }).split(/\r?\n/);
   expect(paths.filter((path) => path.startsWith('package/bin/')).sort()).toEqual([
-    'package/bin/launcher.mjs',
     'package/bin/lockstep.mjs',
-    'package/bin/node.mjs',
     'package/bin/strip-types.mjs',
   ]);
   expect(paths).toContain('package/src/cli/templates/course/gitignore');

@@ -6,7 +6,6 @@ export { grade, type GradeRequest } from '../grading/core/grade.ts';
 export { killedFailure } from '../grading/core/interruptions.ts';
 export { emptyReport, reduce } from '../grading/core/reduce.ts';
 export type { Runtime, StageSuite } from '../grading/core/runtime.ts';
-export { findMissingBuiltIn } from '../grading/engine/globals.ts';
 export { pythonRequest } from '../grading/python/request.ts';
 export { followRenames, type FileRename } from '../grading/renames/follow-renames.ts';
 export { namedImports, renameFile } from '../grading/renames/rename-file.ts';

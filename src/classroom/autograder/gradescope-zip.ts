@@ -42,16 +42,18 @@ if [ -d source ]; then cd source; fi
 `;
 
 /** The version that Lockstep is tested on, whichever Node writes the zip. */
-const downloadedNode = '24.21.0';
+const downloadedNode = '26.15.1';
 
 const setupScript = `${preamble}
-# Provides node/bin/node: the image's own Node if it is 20.7 or newer, and otherwise a download.
+# Provides node/bin/node: the image's own Node if it is 26 or newer, and otherwise a download.
 rm -rf node
 mkdir -p node/bin
-if node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 1000 + +b < 20007 ? 1 : 0)' 2>/dev/null; then
+if node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null; then
   ln -s "$(node -p process.execPath)" node/bin/node
 else
-  command -v curl >/dev/null || { apt-get update && apt-get install -y curl ca-certificates; }
+  # Node's own builds need libatomic.
+  apt-get update
+  apt-get install -y curl ca-certificates libatomic1
   version=v${downloadedNode}
   name="node-$version-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')"
   curl --fail --silent --show-error --location --retry 3 "https://nodejs.org/dist/$version/$name.tar.gz" |

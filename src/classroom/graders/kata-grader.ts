@@ -49,8 +49,6 @@ export async function createKataGrader(
   const packages = await packageScript(loaded);
   const common = hash([
     engine,
-    // Node 22 lacks some globals, so its verdicts do not hold for later versions.
-    ...('URLPattern' in globalThis ? [] : ['Node 22']),
     version,
     limits,
     suites,

@@ -68,7 +68,7 @@ const rules: SyntaxRule[] = [
 const namespaceMessage =
   'A `namespace` with values is not supported here: export them from a separate file, or use an object.';
 
-const deferMessage = '`import defer` is not supported here, or by Node 24: use `import * as`, or `import()`.';
+const deferMessage = '`import defer` is not supported here: use `import * as`, or `import()`.';
 
 const flowMessage =
   'Flow’s types are not supported here: write them in TypeScript, or remove them with `flow-remove-types`.';

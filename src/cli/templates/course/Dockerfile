@@ -1,5 +1,5 @@
 # An image for `grade`: see "Grade in a container" in the guide's first-grades.md. Keep it private: it has the solutions.
-FROM node:24
+FROM node:26
 WORKDIR /course
 COPY . .
 # Any user can grade, whichever permissions the files had on your computer.

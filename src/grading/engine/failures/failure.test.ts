@@ -103,6 +103,6 @@ it.each([
   ['self is not defined', false],
   ['Math.sumPrecise is not a function', false],
   ['Map is not a function', false],
-])('says whether Node 24 would have run the code: %s', (message, isInNode24) => {
-  expect(toFailure({ name: 'Error', message }, {}).message.includes('Node 24 has it')).toBe(isInNode24);
+])('says whether Node would have run the code: %s', (message, isInNode) => {
+  expect(toFailure({ name: 'Error', message }, {}).message.includes('Node has it')).toBe(isInNode);
 });

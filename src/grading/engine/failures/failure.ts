@@ -159,7 +159,7 @@ const errorAdvice: [message: RegExp, advice: string][] = [
 /** Explains the engine's messages to a learner, who sees only their own code. */
 const reworded: Partial<Record<Failure['kind'], (message: string) => string>> = {
   error: (message) => {
-    if (findMissingBuiltIn(message)) return `${message}. Node 24 has it, but this runtime does not.`;
+    if (findMissingBuiltIn(message)) return `${message}. Node has it, but this runtime does not.`;
     const advice = errorAdvice.find(([pattern]) => pattern.test(message))?.[1];
     return advice === undefined ? message : `${message}. ${advice}`;
   },

@@ -1,4 +1,12 @@
-import { createEmptyCard, fsrs, Rating, StrategyMode, type Card as FsrsCard, type Grade } from 'ts-fsrs';
+import {
+  createEmptyCard,
+  fsrs,
+  Rating,
+  StrategyMode,
+  type Card as FsrsCard,
+  type Grade,
+  type State,
+} from 'ts-fsrs';
 import type { CardReview } from '../../../../shared/browser/storage/progress/reviews.ts';
 import { startOfDay } from './queue.ts';
 
@@ -7,7 +15,7 @@ export const ratings = ['again', 'hard', 'good', 'easy'] as const;
 export type CardRating = (typeof ratings)[number];
 
 /** Only a forgotten card returns in the same session. Every other rating moves the card to another day. */
-const shortSteps = () => ({ [Rating.Again]: { scheduled_minutes: 10, next_step: 0 } });
+const shortSteps = () => ({ [Rating.Again]: { scheduledMinutes: 10, nextStep: 0 } });
 // Fuzz spreads the cards of one lesson over several days.
 const scheduler = fsrs({ enable_fuzz: true }).useStrategy(StrategyMode.LEARNING_STEPS, shortSteps);
 
@@ -47,10 +55,9 @@ const toFsrsCard = ({ last, due, interval, phase, step, ...rest }: CardReview, n
   ...rest,
   due: new Date(due),
   last_review: lastReviewForFsrs(last, now),
-  state: phase,
+  state: phase as State,
   learning_steps: step,
   scheduled_days: interval,
-  elapsed_days: 0, // FSRS recomputes it from `last_review`.
 });
 
 const toReview = (card: FsrsCard, first: number, now: Date): CardReview => ({

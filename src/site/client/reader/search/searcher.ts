@@ -19,7 +19,7 @@ export interface SearchResult extends SearchRecord {
 export type Searcher = (query: string) => SearchResult[];
 
 /** A match in a title or keyword counts for more than a mention in the text. */
-const boost = { name: 5, keywords: 5, section: 2, also: 2, text: 1 };
+const boost = { name: 5, keywords: 10, section: 2, also: 3, text: 1 };
 
 /** Indexes `records` in chunks, so that typing stays responsive. */
 export async function createSearcher(records: readonly SearchRecord[]): Promise<Searcher> {
