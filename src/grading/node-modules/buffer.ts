@@ -23,7 +23,7 @@ Object.setPrototypeOf(Buffer, Uint8Array);
 export const buffer = { Buffer, kMaxLength };
 
 refuseMembers(buffer, 'buffer', 'Blob File atob btoa', 'use the global of that name');
-refuseMembers(buffer, 'buffer', 'isAscii isUtf8 transcode', 'use `TextDecoder`');
+refuseMembers(buffer, 'buffer', 'isAscii isLatin1 isUtf8 transcode', 'use `TextDecoder`');
 refuseMembers(
   buffer,
   'buffer',

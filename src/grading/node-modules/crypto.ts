@@ -98,6 +98,7 @@ refuseMembers(
    decapsulate diffieHellman encapsulate generateKey generateKeyPair generateKeyPairSync generateKeySync generatePrime
    generatePrimeSync getCipherInfo getCiphers getCurves getDiffieHellman getFips hkdf hkdfSync pbkdf2 pbkdf2Sync
    privateDecrypt privateEncrypt publicDecrypt publicEncrypt scrypt scryptSync secureHeapUsed setEngine setFips sign
-   verify Certificate Cipheriv Decipheriv DiffieHellman DiffieHellmanGroup ECDH KeyObject Sign Verify X509Certificate`,
+   verify Certificate Cipheriv Decipheriv DiffieHellman DiffieHellmanGroup ECDH KeyObject Sign Verify X509Certificate
+   createMac getMacs parsePKCS12`,
   'the module has hashes, HMACs and random values. For keys, ciphers and signatures, use `crypto.subtle`',
 );
