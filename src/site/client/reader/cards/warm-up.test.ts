@@ -69,9 +69,11 @@ test('it keeps up with a learner who reads three lessons a day and forgets one c
   const unread = [...lessons];
   let answers = 0;
   for (let date = 1; date <= 16; date += 1) {
-    for (const card of warmUpCards(trackDeck, storage, day(date))) {
+    for (const [index, card] of warmUpCards(trackDeck, storage, day(date)).entries()) {
       answers += 1;
-      const { again, good } = previewRatings(reviewOf(storage, card), day(date));
+      // The time seeds the fuzz, so cards that were rated at one instant would all return on one day.
+      const now = new Date(day(date).getTime() + index * 20_000);
+      const { again, good } = previewRatings(reviewOf(storage, card), now);
       saveReview(storage, card, answers % 7 === 0 ? again : good);
     }
     for (const lesson of unread.splice(0, 3)) markRead(storage, lesson, day(date, 10));
