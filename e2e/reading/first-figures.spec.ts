@@ -33,6 +33,8 @@ test('the home page’s main button leads to a figure whose button is on a lapto
     .getByRole('link', { name: /^Start/ })
     .first()
     .click();
+  // Until the style sheet has loaded, the page is not painted, but has the links of every track.
+  await page.waitForURL('/lessons/caching/lru/');
   await expect(page.getByRole('link', { name: 'Skip ahead' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Add a cache' })).toBeInViewport({ ratio: 1 });
 });
