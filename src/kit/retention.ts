@@ -2,8 +2,8 @@
  * Detects memory leaks: objects that a data structure still references after it has removed them.
  *
  * A test cannot inspect a learner's structures, but the garbage collector can: a cleared `WeakRef` proves
- * that nothing referenced its target. A program cannot force a collection, and engines differ in when they
- * collect. So this module allocates garbage until some sentinels, objects known to be unreachable, have been
+ * that nothing referenced its target. A browser lets no program force a collection, and engines differ in when they
+ * collect. So this module provokes collections until some sentinels, objects known to be unreachable, have been
  * collected. Only then does a surviving object count as a leak. If the sentinels survive until the timeout,
  * the test passes. Collected objects need no sentinels, so code without leaks is done after one collection.
  *
@@ -75,13 +75,23 @@ const isReported = ({ refs, reported }: Batch): boolean =>
 /** The zeros are never read, so most systems commit no memory for them. Without room, the garbage so far has to do. */
 const allocateGarbage = (): unknown => orUndefined(() => new ArrayBuffer(BUFFER_BYTES));
 
-/** Allocates enough garbage for one collection and waits for it. */
+/**
+ * Runs the collector if the runtime exposes it, and otherwise returns enough garbage to start it. V8 lets several
+ * rounds of that garbage pile up, so a process with a memory limit must expose its collector.
+ */
+const startCollection = (): unknown[] => {
+  if (!collectionHook.collectHeap) return Array.from({ length: GARBAGE_BUFFERS }, allocateGarbage);
+  collectionHook.collectHeap();
+  return [];
+};
+
+/** Starts one collection and waits for it. */
 const provokeCollection = async (end: number): Promise<number> => {
   collectionHook.collect?.();
   let isDone = false;
   const registry = new Registry(() => (isDone = true));
   registry.register({}, undefined);
-  const held = [registry, ...Array.from({ length: GARBAGE_BUFFERS }, allocateGarbage)];
+  const held = [registry, ...startCollection()];
   const deadline = min(end, now() + COLLECTION_WAIT_MS);
   while (!isDone && now() < deadline) await sleep();
   await sleep(); // Each registry's callbacks run in a separate task.

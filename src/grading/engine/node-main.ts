@@ -13,7 +13,8 @@ import { existsSync, readFileSync, readSync, unlinkSync } from 'node:fs';
 import process from 'node:process';
 import { Script } from 'node:vm';
 import { isMarker, isWebContainer, reportedRejections } from '../../kit/rejections.ts';
-import { encodeEvent, inputFile, plainInputEnv } from '../runtimes/stdio-protocol.ts';
+import { collectionHook } from '../../kit/stories/test-case.ts';
+import { collectorGlobal, encodeEvent, inputFile, plainInputEnv } from '../runtimes/stdio-protocol.ts';
 import { connectProgram } from '../programs/program-under-test.ts';
 import { restoreInterpreter, startPython } from '../python/session.ts';
 import { idleIntervalMs } from '../core/events.ts';
@@ -42,6 +43,11 @@ const decode = Buffer.from.bind(Buffer);
 const exit = process.exit.bind(process);
 /** Older versions of Node measure only the whole process. */
 const cpuUsage = (): NodeJS.CpuUsage => process.threadCpuUsage?.() ?? process.cpuUsage();
+
+if (collectorGlobal in globalThis) {
+  collectionHook.collectHeap = Reflect.get(globalThis, collectorGlobal) as () => void;
+  Reflect.set(globalThis, collectorGlobal, undefined);
+}
 
 // If the output is broken, the grader is gone and there is nowhere to report an error.
 const stdout = createOutput('stdout', () => exit(1));

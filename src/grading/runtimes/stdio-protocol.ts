@@ -19,6 +19,9 @@ export const inputFile = (folder: string, number: number): string => `${folder}/
 /** Switches the engine's input to one JSON job per line. Use it only where no terminal is involved. */
 export const plainInputEnv = { LOCKSTEP_INPUT: 'plain' };
 
+/** The global through which V8 gives an engine its garbage collector. It cannot be deleted, so it is not named `gc`. */
+export const collectorGlobal = 'lockstepCollectGarbage';
+
 /** A fresh secret for one attempt: 128 random bits. */
 export function createSecret(): string {
   return [...crypto.getRandomValues(new Uint8Array(16))]

@@ -37,8 +37,13 @@ export const testCase: { current: TestCase } = { current: {} };
 /** Tells a test runner that a property has started a case, or that another simulation is about to advance. */
 export const caseChangeHook: { onChange?: () => void } = {};
 
-/** Set if the code under test has a garbage collector of its own, which `retention` must run too. */
-export const collectionHook: { collect?: () => void } = {};
+/** The garbage collectors that `retention` can run on request. */
+export const collectionHook: {
+  /** Set if the code under test has a collector of its own. */
+  collect?: () => void;
+  /** Set if the runtime exposes JavaScript's collector. */
+  collectHeap?: () => void;
+} = {};
 
 /** For `growth`: the slowdown at which a step fails, and one that is too high to be noise and ends the measurement. */
 export const growthLimit = { ratio: 15, clear: 80 };

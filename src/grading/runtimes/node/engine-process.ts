@@ -8,6 +8,7 @@ import {
 import { readFileSync } from 'node:fs';
 import { isWebContainer } from '../../../kit/rejections.ts';
 import {
+  collectorGlobal,
   createEventReader,
   createSecret,
   encodeInput,
@@ -94,6 +95,8 @@ export const engineFlags = (memoryMb: number): string[] => [
   // By default the young generation can grow to 192 MB, far more than `limitProcess` allows for.
   `--max-semi-space-size=${memoryMb < 1_024 ? 2 : 16}`,
   '--disallow-code-generation-from-strings',
+  // Otherwise the kit's `retention` starts collections with garbage, which would use up what `limitProcess` allows.
+  `--expose-gc-as=${collectorGlobal}`,
 ];
 
 function engineArguments(

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { writeNodeEngine } from '../../../runner/loaders/bundles/engine-bundle.ts';
 import type { Report } from '../../../shared/domain/report.ts';
@@ -238,6 +239,44 @@ it.runIf(process.platform === 'linux')('counts buffers and WebAssembly as memory
     expect.stringMatching(/allocation failed|out of memory/),
     expect.stringMatching(/Unable to grow|out of memory/),
   ]);
+});
+
+it.runIf(process.platform === 'linux')('finds a leak without using up the memory limit', async () => {
+  const code = `const { expect, it } = require('vitest');
+    const { retention } = require('lockstep/kit');
+    it('a', async () => {
+      const verdicts = await retention((track) => {
+        for (let i = 0; i < 100; i++) track('dropped', {});
+        return Array.from({ length: 100 }, () => track('kept', {}));
+      });
+      expect(verdicts).toEqual({ kept: 'still in memory', dropped: 'collected' });
+    }, 10_000);`;
+  const stages = [{ id: 'a', path: 'a.test.ts', code }];
+  const engine = startEngine(await writeNodeEngine(), limits.memoryMb);
+  const dataMb = () => {
+    const status = readFileSync(`/proc/${String(engine.process.pid)}/status`, 'utf8');
+    return Number(/^VmData:\s+(\d+)/m.exec(status)?.[1]) / 1_024;
+  };
+  const samples: number[] = [];
+  let timer;
+  let outcome;
+  await engine.run(
+    { modules: {}, stages, decided: [], limits, stopAtFailure: true },
+    (event) => {
+      if (event.type === 'ready') {
+        samples.push(dataMb());
+        timer = setInterval(() => samples.push(dataMb()), 1);
+      }
+      if (event.type === 'test-finished') outcome = event.outcome;
+    },
+    new AbortController().signal,
+  );
+  clearInterval(timer);
+  const addedMb = Math.max(...samples, dataMb()) - (samples[0] ?? NaN);
+  await engine.end();
+  expect(outcome).toBe('passed');
+  // The garbage that provokes one collection takes 80 MB.
+  expect(addedMb).toBeLessThan(60);
 });
 
 it('reports the smallest failing case so far when shrinking hangs', async () => {
