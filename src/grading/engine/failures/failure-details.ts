@@ -2,7 +2,7 @@ import type { Failure } from '../../../shared/domain/report.ts';
 import { traceOf, withNodeStates } from '../../../kit/sim/replay-trace.ts';
 import type { Trace } from '../../../kit/sim/trace.ts';
 import { testCase } from '../../../kit/stories/test-case.ts';
-import { fitTrace } from './fit-trace.ts';
+import { fitTrace, jsonWithin } from './fit-trace.ts';
 import { fullStoryFields, isEvent, storyLines, type StoryLine } from '../../../kit/stories/story-lines.ts';
 
 /** The bulky parts of a failure, which a reader opens on request. */
@@ -25,7 +25,7 @@ function traceFor({ trace: attached }: Fields, limit: number): unknown {
     if (!plain) return undefined;
     const inspected = withNodeStates(simulation.sim, plain);
     // The whole run with the observed states says more than its end with every field.
-    return simulation.sim.cluster.observe && JSON.stringify(inspected).length > limit ? plain : inspected;
+    return simulation.sim.cluster.observe && !jsonWithin(inspected, limit) ? plain : inspected;
   } catch {
     return attached;
   }

@@ -50,6 +50,15 @@ it('keeps a pending timer that was set before the cut', () => {
   expect(finalState(tail)[0]?.timers).toContainEqual({ name: 'daily', setAt: 0, ms: 86_400_000 });
 });
 
+it('keeps the end of a trace whose whole text would exceed the longest string', () => {
+  const whole = traceOf(1);
+  const message = { value: 'x'.repeat(1_000_000) };
+  const large = Array.from({ length: 1_000 }, () => ({ at: 0, node: 'n1', kind: 'send', to: 'n2', message }));
+  const end = Array.from({ length: 1_000 }, (_, at) => ({ at, node: 'n1', kind: 'sync' }));
+  const text = fitTrace({ ...whole, events: [...large, ...end] }, 16_000) ?? '{}';
+  expect((JSON.parse(text) as Trace).events.at(-1)).toEqual(end.at(-1));
+});
+
 it('omits a value that is not an object, is not serialisable, or is too large and not a trace', () => {
   const cycle: Record<string, unknown> = {};
   cycle['self'] = cycle;

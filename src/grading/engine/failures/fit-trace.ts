@@ -63,18 +63,35 @@ function tailOf(trace: Trace, from: number): Trace {
 }
 
 /**
+ * A value as JSON text of at most `limit` characters, or undefined. It gives up early, because a trace repeats a large
+ * value in many events, and its whole text could exceed the memory limit.
+ */
+export function jsonWithin(value: object, limit: number): string | undefined {
+  let minLength = 0;
+  const text = JSON.stringify(value, (_key, each: unknown) => {
+    if (each !== undefined) minLength += typeof each === 'string' ? each.length + 1 : 1;
+    return minLength > limit ? null : each;
+  });
+  return minLength > limit || text.length > limit ? undefined : text;
+}
+
+/** Each attempt to shorten a trace assumes that it is at most this many times too long. */
+const maxExcess = 10;
+
+/**
  * A trace as JSON text of at most `limit` characters. A longer one loses its beginning, because the failure
  * is at its end. Undefined if the value, which may come from hostile code, cannot be made to fit.
  */
 export function fitTrace(trace: unknown, limit: number): string | undefined {
   if (typeof trace !== 'object' || trace === null) return undefined;
   try {
-    let text = JSON.stringify(trace);
+    let text = jsonWithin(trace, maxExcess * limit);
     const { length } = (trace as Trace).events;
-    for (let kept = length; text.length > limit;) {
-      kept = Math.floor(kept * 0.8 * Math.max(0.1, limit / text.length));
+    for (let kept = length; text === undefined || text.length > limit;) {
+      const excess = text === undefined ? maxExcess : text.length / limit;
+      kept = Math.floor((kept * 0.8) / excess);
       if (!(kept > 0)) return undefined;
-      text = JSON.stringify(tailOf(trace as Trace, length - kept));
+      text = jsonWithin(tailOf(trace as Trace, length - kept), maxExcess * limit);
     }
     return text;
   } catch {
