@@ -53,7 +53,10 @@ it('does not take the failure of a stage solution’s impostor for that of a lat
 
 it('rejects an impostor that no test catches, and one that crashes the engine', () => {
   expect(check({ 'full › refuses an item': 'passed' })[0]).toContain('no test of the stage catches it');
-  expect(check({ 'full › refuses an item': 'crashed' })[0]).toContain('crashed in `full › refuses an item`');
+  const failures = [failure({ kind: 'crash', message: 'out of memory' })];
+  expect(check({ 'full › refuses an item': { outcome: 'crashed', failures } })).toEqual([
+    'crashed in `full › refuses an item`, which should catch it: out of memory',
+  ]);
 });
 
 it('rejects an impostor that only some runs catch', () => {

@@ -116,6 +116,8 @@ function checkNamedTest({ stage, test }: Claim, report: Report, ranAlone: boolea
     ];
   }
   const escaped = `${named.outcome} in \`${test}\`, which should catch it`;
+  const [crash] = named.outcome === 'crashed' ? named.failures : [];
+  if (crash) return [`${escaped}: ${firstLine(crash)}`];
   if (ranAlone) return [escaped];
   const others = tests.filter(catchesImpostor).map(titleOf);
   const hint =
