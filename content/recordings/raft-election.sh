@@ -14,13 +14,18 @@ clear_logs() {
   : >n3.log
 }
 
+# The logs have only milliseconds. Within one, the steps of an election are sorted by these numbers.
+number_steps='s/.*candidate/1 &/; s/.*follower/2 &/; s/.*MsgVote/3 &/; s/.*leader/4 &/'
+
 # Prints the votes and the changes of role in order of time, with names for IDs and without the positions in the log.
 raft_log() {
   cat n1.log n2.log n3.log |
     grep -E 'became|cast MsgVote' |
     sed -E 's/.*"ts":"[^T]*T([0-9:.]{12}).*"msg":"([^"]*)".*/\1 \2/' |
     sed -E "$names; s/ \[logterm[^]]*\]//g" |
-    sort -s -k 1,1
+    sed "$number_steps" |
+    sort -s -k 2,2 -k 1,1 |
+    cut -d ' ' -f 2-
 }
 
 clear_logs
