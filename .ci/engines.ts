@@ -24,7 +24,7 @@ const withoutVerdicts = [
   'src/runner/local/languages/go/**',
   'src/shared/loaders/files/readme.ts',
   'src/grading/{steps,engine/copy,python/copy,python/wording,python/lockstep_bridge/steps}/**',
-  'src/kit/sim/format-trace.ts',
+  'src/kit/sim/format-{schedule,trace}.ts',
   'src/lab/{handlers/items,handlers/reruns,handlers/stepping,interview}/**',
   'src/{shared/domain/course,shared/loaders/included,shared/loaders/markdown,site/loaders/lessons}/**',
 ];

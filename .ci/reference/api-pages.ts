@@ -20,7 +20,7 @@ const pages: ApiPage[] = [
       'Disks and stores': /kit\/(virtual-disk|tears|store)/,
       'Test data, speed and memory': /kit\/(?!sim\/)/,
       'Nodes and clusters': /kit\/sim\/(node|world|plain|engine)/,
-      'Schedules and faults': /kit\/sim\/(schedule|fault)/,
+      'Schedules and faults': /kit\/sim\/(schedule|format-schedule|fault)/,
       Checks: /kit\/sim\/(run|checks)/,
       Searches: /kit\/sim\/(search|hidden)/,
       'Traces and timelines': /kit\/sim\//,

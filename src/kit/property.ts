@@ -98,7 +98,7 @@ export const property =
         // This error makes fast-check stop and report the smallest failing case so far.
         if (last && attemptsLeft-- === 0) throw new PreconditionFailure(true);
         const log = new StoryLog();
-        testCase.current = { story: log, traceLines: new Map() };
+        testCase.current = { story: log, formattedLines: new Map() };
         caseChangeHook.onChange?.();
         try {
           await run(() => body(value, createStory(log)));

@@ -1,7 +1,7 @@
 import { plural } from '../../shared/domain/format.ts';
 import { printShort } from '../stories/print.ts';
-import { traceLineKey, type StoryLine } from '../stories/story-lines.ts';
-import { testCase } from '../stories/test-case.ts';
+import type { StoryLine } from '../stories/story-lines.ts';
+import { rememberedTexts } from '../stories/formatted-lines.ts';
 import { describeFault } from './fault.ts';
 import { samePlain, type PlainData } from './plain.ts';
 import { sendEventOf, type DropReason, type Trace, type TraceEvent } from './trace.ts';
@@ -159,9 +159,9 @@ export const formattedEventIndices = ({ events }: Trace): number[] => {
 };
 
 /** Formats a trace as one timestamped line per event. It omits the setting and clearing of timers. */
-export const formatTrace = (trace: Trace): string[] => traceLines(trace).map(({ text }) => text);
+export const formatTrace = (trace: Trace): string[] => rememberedTexts(traceLines(trace));
 
-/** The lines of `formatTrace`, with their kinds. A running story remembers them, for `say`. */
+/** The lines of `formatTrace`, with their kinds. */
 export const traceLines = (trace: Trace, print: Print = printShort): StoryLine[] => {
   const formatter = new EventFormatter(trace, print);
   const width = String(trace.schedule.until).length;
@@ -170,8 +170,6 @@ export const traceLines = (trace: Trace, print: Print = printShort): StoryLine[]
     const kind = event.kind === 'deliver' || event.kind === 'request' ? 'delivery' : 'event';
     const role = formatter.roleOf(event);
     const text = `${String(event.at).padStart(width)} ms  ${formatter.format(event)}`;
-    const line: StoryLine = { text, kind, at: event.at, role };
-    testCase.current.traceLines?.set(traceLineKey(text), line);
-    return line;
+    return { text, kind, at: event.at, role };
   });
 };

@@ -32,15 +32,9 @@ export {
   type StateChange,
   type Violation,
 } from './run.ts';
-export {
-  healedAt,
-  nodeNames,
-  quietAt,
-  formatSchedule,
-  type ClientRequest,
-  type Schedule,
-} from './schedule.ts';
+export { healedAt, nodeNames, quietAt, type ClientRequest, type Schedule } from './schedule.ts';
 export { faultKinds, schedules, type ScheduleOptions } from './schedules.ts';
+export { formatSchedule } from './format-schedule.ts';
 export { formatTrace, formattedEventIndices } from './format-trace.ts';
 export { storedValues } from './stored-values.ts';
 export {

@@ -1,5 +1,4 @@
-import { print } from '../stories/print.ts';
-import { lastEffectAt, formatFault, type Fault } from './fault.ts';
+import { lastEffectAt, type Fault } from './fault.ts';
 import type { PlainData } from './plain.ts';
 
 /** A client's request to a node, at `at` ms of virtual time. */
@@ -33,17 +32,3 @@ export const healedAt = ({ faults = [] }: Schedule): number =>
 /** The later of `healedAt` and the time of the last client request. */
 export const quietAt = (schedule: Schedule): number =>
   Math.max(healedAt(schedule), ...(schedule.requests ?? []).map(({ at }) => at));
-
-const formatRequest = ({ at, node, request }: ClientRequest) =>
-  `at ${at} ms: a client sends ${node} ${print(request)}`;
-
-/** Formats a schedule as lines of a story: the cluster first, then its faults and requests in time order. */
-export const formatSchedule = ({ seed, nodes, until, faults = [], requests = [] }: Schedule): string[] => {
-  const entries = [
-    ...faults.map((fault) => ({ at: fault.at, line: formatFault(fault) })),
-    ...requests.map((request) => ({ at: request.at, line: formatRequest(request) })),
-  ];
-  entries.sort((a, b) => a.at - b.at);
-  const suffix = entries.length > 0 ? '' : ', with no faults';
-  return [`${nodes.join(', ')} for ${until} ms, seed ${seed}${suffix}`, ...entries.map(({ line }) => line)];
-};

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Failure } from '../../shared/domain/report.ts';
-import { showCall, story } from '../index.ts';
+import { formatSchedule, showCall, story } from '../index.ts';
 import { fullStoryOf, storyOf } from './story-lines.ts';
 
 it('gives each line the kind of its origin, whatever its words', async () => {
@@ -18,6 +18,17 @@ it('gives each line the kind of its origin, whatever its words', async () => {
   const kinds = [...new Set(storyOf(failure).map(({ kind }) => kind))];
   expect(kinds).toEqual(['step', 'effect-gap', 'note', 'nested', 'effect', 'gap', 'delivery', 'event']);
   expect(fullStoryOf(failure).filter(({ kind }) => kind === 'effect')).toHaveLength(20);
+});
+
+it('keeps the line of a schedule whose time the failure names, whatever the suite makes of its words', async () => {
+  const requests = Array.from({ length: 40 }, (_, at) => ({ at, node: 'n1', request: 'read' }));
+  const failure = (await story('why', (s) => {
+    for (const line of formatSchedule({ seed: 1, nodes: ['n1'], until: 50, requests })) s.say(`\t${line}`);
+    throw new Error('The read at 12 ms is stale.');
+  })().catch((error: unknown) => error)) as Failure;
+  const texts = storyOf(failure).map(({ text }) => text.trim());
+  expect(texts).toContain("at 12 ms: a client sends n1 'read'");
+  expect(texts).not.toContain("at 13 ms: a client sends n1 'read'");
 });
 
 it.for([undefined, ['step'], ['x', {}, 1, null]])('keeps every line if the kinds are %j', (storyKinds) => {

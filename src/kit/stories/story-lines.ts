@@ -28,9 +28,6 @@ export function lineOfText(text: string): StoryLine {
   return { text, kind: /^[(…]/.test(text) ? 'note' : 'step', at };
 }
 
-/** Identifies a line of `formatTrace`, also after a suite has trimmed it or cut off a clause. */
-export const traceLineKey = (text: string): string => text.trim().split(',', 1).join();
-
 /** The lines of an error or a report. Stories that were stored before 2.0.0 have no kinds, and mark a gap with `…`. */
 export function storyLines(texts: unknown, knownKinds: unknown): StoryLine[] {
   if (!Array.isArray(texts)) return [];

@@ -1,11 +1,12 @@
 import { StoryLog, type StorySize } from './story-log.ts';
+import { rememberedLine } from './formatted-lines.ts';
 import { formatCall, print, printWhole } from './print.ts';
 import { failOnUnhandledRejection } from '../promises.ts';
 import { listsOwnCalls, withShownCallbacks } from './show.ts';
 import { testCase } from './test-case.ts';
 import { logCall, watch } from './watch.ts';
 import { inLanguage, suiteSentence } from './wording.ts';
-import { fullStoryFields, lineOfText, storyFields, traceLineKey, type StoryLine } from './story-lines.ts';
+import { fullStoryFields, lineOfText, storyFields, type StoryLine } from './story-lines.ts';
 
 const { apply, construct, defineProperty, isExtensible } = Reflect;
 const { hasOwn } = Object;
@@ -57,8 +58,8 @@ const spy: (log: StoryLog) => Story['spy'] = (log) => (name, body) => {
 
 const say = (log: StoryLog, said: string): void => {
   const text = suiteSentence(said);
-  const traceLine = testCase.current.traceLines?.get(traceLineKey(said));
-  log.add(traceLine ? { ...traceLine, text } : lineOfText(text));
+  const formatted = rememberedLine(said);
+  log.add(formatted ? { ...formatted, text } : lineOfText(text));
 };
 
 export const createStory = (log: StoryLog): Story => ({
@@ -113,7 +114,7 @@ export const story =
   (why: string, body: (s: Story) => void | Promise<void>, size?: StorySize) => async (): Promise<void> => {
     const log = new StoryLog(size);
     testCase.current.story = log;
-    testCase.current.traceLines = new Map();
+    testCase.current.formattedLines = new Map();
     try {
       await failOnUnhandledRejection(() => body(createStory(log)));
     } catch (error) {

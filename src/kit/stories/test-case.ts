@@ -14,8 +14,8 @@ export interface ActiveRun {
 export interface TestCase {
   /** The story to which effects are added. A simulation unsets it, because its steps are written afterwards. */
   story?: StoryLog | undefined;
-  /** What `formatTrace` has written during a story, by `traceLineKey`. A suite passes only the text to `say`. */
-  traceLines?: Map<string, StoryLine>;
+  /** The lines that `formatSchedule` and `formatTrace` have written during a story. */
+  formattedLines?: Map<string, StoryLine>;
   /** The simulation that advanced last. */
   simulation?: ActiveRun;
   /** Set while a run is repeated for its trace, so that the nodes' output is not printed twice. */

@@ -1,9 +1,10 @@
 import { StoryLog, type StorySize } from '../../stories/story-log.ts';
+import { scheduleLines } from '../format-schedule.ts';
 import { traceLines } from '../format-trace.ts';
 import type { Violation } from '../run.ts';
-import { formatSchedule, type Schedule } from '../schedule.ts';
+import type { Schedule } from '../schedule.ts';
 import type { Trace } from '../trace.ts';
-import { lineOfText, type StoryLine } from '../../stories/story-lines.ts';
+import type { StoryLine } from '../../stories/story-lines.ts';
 
 /** How many lines of a long schedule or trace a story shows from its start and from its end. */
 const STORY_SIZES = { schedule: { first: 8, last: 2 }, trace: { first: 0, last: 20 } };
@@ -17,7 +18,7 @@ const abridge = (lines: readonly StoryLine[], size: StorySize, headline: string)
 
 /** The story of a failed run: its schedule, and then its events. */
 export const storyOfRun = (schedule: Schedule, trace: Trace, headline: string): StoryLine[] => [
-  ...abridge(formatSchedule(schedule).map(lineOfText), STORY_SIZES.schedule, headline),
+  ...abridge(scheduleLines(schedule), STORY_SIZES.schedule, headline),
   ...abridge(traceLines(trace), STORY_SIZES.trace, headline),
 ];
 
