@@ -23,7 +23,9 @@ const isJunkOrTest = (name: string): boolean => isJunkFile(name) || name.endsWit
 export function listInputs({ lockstep, course }: BuildRequest): FileState[] {
   const projects = [...new Set([course, lockstep])];
   const lists = [...new Set(projects.flatMap(packageLists))];
-  return [...projects.flatMap(sourcesIn), ...lists.flatMap((path) => filesAt(path))];
+  const ownTests = join(lockstep, 'content/tests/');
+  const sources = projects.flatMap(sourcesIn).filter(({ path }) => !path.startsWith(ownTests));
+  return [...sources, ...lists.flatMap((path) => filesAt(path))];
 }
 
 function sourcesIn(project: string): FileState[] {

@@ -4,7 +4,8 @@ import { dirname, join, relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { toPosixPath } from '../../shared/domain/text.ts';
-import type { BuildRequest } from './build-inputs.ts';
+import { root } from '../../shared/loaders/root.ts';
+import { listInputs, listSettings, type BuildRequest } from './build-inputs.ts';
 import { filesAt } from './file-states.ts';
 import { updateSite, type SiteBuilder } from './update-site.ts';
 
@@ -148,6 +149,13 @@ it('ignores what cannot change the site, unless it is forced', async () => {
   await update({ outDir: at('other'), env: { SITE_BASE: '/other/' } });
   expect(await countBuilds({ env: { TERM: 'dumb' } })).toBe(0);
   expect(await countBuilds({}, true)).toBe(1);
+});
+
+it('does not build Lockstep’s own course again for another npm script or terminal', () => {
+  const env = { npm_lifecycle_event: 'start', FORCE_COLOR: '1', TERM: 'dumb', PATH: '/bin', CI: '1' };
+  const request = { course: root, lockstep: root, outDir: at('dist'), options: {}, env };
+  const paths = listInputs(request).map(({ path }) => path);
+  expect(listSettings(request, paths)).toEqual(listSettings({ ...request, env: {} }, paths));
 });
 
 it('builds after a build that did not finish', async () => {
