@@ -52,8 +52,8 @@ const required = [
   lintLanguages,
   solutions,
   part('guarantees', 'vitest run --project=guarantees'),
-  // Late, because `lint` and `astro` write the content store that a build reads.
-  part('build', 'node e2e/support/serve.ts'),
+  // After `lint` and `astro`, which write the content store that a build reads. The browser tests wait for it.
+  inBackground(part('build', 'node e2e/support/serve.ts')),
   browserGate,
 ];
 
