@@ -167,7 +167,9 @@ function launchFirefox(otherPreferences: Record<string, unknown> = {}): Promise<
 async function paste(page: Page, code: string): Promise<void> {
   await page.waitForSelector('#editor .printed', { hidden: true });
   await page.evaluate((text) => navigator.clipboard.writeText(text), code);
-  await page.click('.monaco-editor .view-lines');
+  // The pointer rests where the last paste clicked, and a tooltip may have opened there.
+  await page.mouse.move(0, 0);
+  await page.locator('.monaco-editor .view-lines').click();
   const pressWithModifier = async (key: KeyInput): Promise<void> => {
     await page.keyboard.down(editorKeys.modifier);
     await page.keyboard.press(key);
