@@ -1,4 +1,4 @@
-/** A suite gets the lines of a schedule or a trace as text, and passes that to `say`. Their data waits here meanwhile. */
+/** Keeps the kind and time of each line of a schedule or a trace, because a suite passes only its text to `say`. */
 import type { StoryLine } from './story-lines.ts';
 import { testCase } from './test-case.ts';
 

@@ -20,7 +20,7 @@ it('gives each line the kind of its origin, whatever its words', async () => {
   expect(fullStoryOf(failure).filter(({ kind }) => kind === 'effect')).toHaveLength(20);
 });
 
-it('keeps the line of a schedule whose time the failure names, whatever the suite makes of its words', async () => {
+it('keeps the line of a schedule whose time the failure names, even if the suite indents it', async () => {
   const requests = Array.from({ length: 40 }, (_, at) => ({ at, node: 'n1', request: 'read' }));
   const failure = (await story('why', (s) => {
     for (const line of formatSchedule({ seed: 1, nodes: ['n1'], until: 50, requests })) s.say(`\t${line}`);
