@@ -88,7 +88,7 @@ it('remembers partial credit and the choice of attempt, until they are dropped',
   const worse = { 'cy_3_94_counter.ts': work('one') };
   const { points, warnings } = await room.grade(worse);
   expect(points).toEqual(['cy 75']);
-  expect(warnings).toContain('`--no-partial` drops them');
+  expect(warnings).toContain('`grade --no-partial` drops them');
   expect((await room.grade(worse, { policy: 'latest' })).points).toEqual(['cy 25']);
   await room.grade(worse, { dropsWeights: true });
   expect((await room.grade(worse)).points).toEqual(['cy 0']);

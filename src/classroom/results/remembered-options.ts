@@ -84,7 +84,7 @@ export function describeRemembered(given: GradingOptions, { katas, weights, poli
   const start = `As in the last command for ${shortList(katas)},`;
   const notes: string[] = [];
   if (weights && !given.weights)
-    notes.push(`${start} ${describeCredit(weights)} apply. \`--no-partial\` drops them.`);
+    notes.push(`${start} ${describeCredit(weights)} apply. \`grade --no-partial\` drops them.`);
   if (policy === 'best' && !given.policy)
     notes.push(`${start} the best attempt counts. \`--attempt latest\` changes that.`);
   return notes;

@@ -25,7 +25,7 @@ const courseCommands = {
   add: {
     description: 'include built-in material by name, or assign any exercise, also your own',
     details:
-      'Adds each name, such as `katas/<slug>`, to `content/include.yaml`. Included material is updated when you upgrade Lockstep.',
+      'Adds each built-in name, such as `katas/<slug>`, to `content/include.yaml`. Included material is updated when you upgrade Lockstep.',
     arguments: '<name...>',
     options: [
       option(

@@ -29,7 +29,10 @@ const serverCommand = (name: string, description: string, options: OptionSpec[])
       'listen on this address, or on all addresses, and serve only a built and checked site',
     ),
     option('--open [path]', 'open the site in a browser'),
-    option('--allowed-hosts [hosts]', 'accept requests for these comma-separated host names, or for any'),
+    option(
+      '--allowed-hosts [hosts]',
+      'accept requests for these comma-separated host names, or for any, and serve as with --host',
+    ),
     option('--background', 'run in the background; manage it with the actions stop, status and logs'),
     option('-f, --follow', 'with logs: keep printing new lines'),
     option('--ignore-lock', 'start even if another server is running for this course'),

@@ -1,5 +1,5 @@
 /**
- * The engine as a Node program, for the command line, WebContainers and a learner's folder (so Node >= 18).
+ * The engine as a Node program, for the command line, WebContainers and a learner's folder.
  *
  * Standard input carries one job, as a line of `encodeInput`. A server job keeps running and receives messages in
  * the same format. If the first argument is a folder, each line is instead an `inputFile` in it. With

@@ -1,4 +1,4 @@
-/** Adapts Node's HTTP server to `Request` and `Response`. Bodies are buffered, not streamed. Node >= 18. */
+/** Adapts Node's HTTP server to `Request` and `Response`. Bodies are buffered, not streamed. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { readAll } from './http-data.ts';
 

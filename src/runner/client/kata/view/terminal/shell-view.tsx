@@ -66,7 +66,10 @@ function Commands({ session }: { session: TerminalSession }) {
           </Fragment>
         ))}
       </dl>
-      <p>Only the hidden tests decide whether a stage has passed. Only .ts files in this folder are saved.</p>
+      <p>
+        Only the hidden tests decide whether a stage has passed. Only the .ts files and JSON data in this folder
+        are saved.
+      </p>
     </>
   );
 }
