@@ -19,7 +19,8 @@ it(
     s.say('place and locate more keys in the small and the large rings, and compare the times');
     const costs = growth({
       sizes: [25, 10_000],
-      build: () => ringOf(5, 8),
+      // With more virtual nodes, a walk around the whole ring would cost enough to hide the recount.
+      build: () => ringOf(5, 1),
       fill: (ring, i) => ring.place(asked[i] as string),
       steps: {
         'place, a new key': (ring, i, size) => ring.place(asked[size + i] as string),
