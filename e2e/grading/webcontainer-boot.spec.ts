@@ -50,7 +50,7 @@ test('boots a second container with the site’s API key', async ({ containerPag
     const { pathname, searchParams } = new URL(request.url());
     if (pathname === '/headless') keys.push(searchParams.get('client_id'));
   });
-  await containerPage.open();
+  await containerPage.open({ killsLoops: false });
   expect(await containerPage.boot()).toEqual({ state: 'ready' });
   // A container that cannot kill this loop is replaced.
   await containerPage.grade(requestFor(submissions.looping));
