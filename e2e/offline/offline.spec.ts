@@ -30,7 +30,7 @@ test('a saved lesson opens offline without its final slash, at its anchor', asyn
   }
 });
 
-test('a visited lesson opens offline and runs its code, and other pages list what is cached', async ({
+test('a visited lesson opens offline and runs its code, and other pages list what is cached @gate', async ({
   page,
   context,
 }) => {

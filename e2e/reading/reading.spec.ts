@@ -10,7 +10,7 @@ test('a lesson is complete and readable without JavaScript @main @gate', async (
   await page.goto(lesson);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('LRU caching');
   await expect(page.locator('.astro-code').first()).toContainText('renewOnHit = false');
-  await expect(page.getByLabel('Output').first()).toContainText('48.0');
+  await expect(page.getByLabel('Output').first().getByText('48.0').first()).toBeVisible();
   await expect(page.getByRole('button', { name: 'Run' })).toHaveCount(0);
   const choice = page.locator('.quiz-choice').first();
   await choice.locator('summary').click();

@@ -3,6 +3,7 @@ import { coreState, passesCore } from '../../shared/domain/kata/core-tests.ts';
 import { writeNodeEngine } from '../../runner/loaders/bundles/engine-bundle.ts';
 import { compileModule } from '../compile/compile.ts';
 import { createNodeRuntime } from '../runtimes/node/runtime.ts';
+import { submitRequest } from '../verdict/requests.ts';
 import { grade } from './grade.ts';
 import type { Runtime } from './runtime.ts';
 
@@ -20,7 +21,7 @@ async function run(suites: string[], limits = { testMs: 400, suiteMs: 10_000, me
     path: `stage-${String(index)}.test.ts`,
     code: compileModule(`import { afterAll, describe, it } from 'vitest';\n${suite}`, 'suite.ts'),
   }));
-  const report = await grade({ files: {}, stages, limits, stopAtFailure: true }, runtime);
+  const report = await grade(submitRequest({ files: {}, stages, limits }), runtime);
   return { report, states: report.stages.map((stage) => `${stage.state}, core ${coreState(stage)}`) };
 }
 

@@ -11,3 +11,16 @@ it('allows same-origin scripts, and the page’s inline scripts by hash', () => 
   expect(scriptsOf(html)).toBe(`'self' ${hash('a < 1')} ${hash('\nb')}`);
   expect(withContentSecurityPolicy(html)).toContain('<head><meta http-equiv="Content-Security-Policy"');
 });
+
+it('allows no other site, except for the frames and connections of a WebContainer', () => {
+  const [, policy = ''] = /content="([^"]*)"/.exec(withContentSecurityPolicy('<head></head>')) ?? [];
+  const directives = policy.split('; ').map((directive) => directive.split(' '));
+  const local = new Set(["'self'", "'none'", "'unsafe-inline'", 'data:', 'blob:']);
+  const others = directives.flatMap(([name, ...sources]) =>
+    sources.filter((source) => !local.has(source)).map((source) => `${name} ${source}`),
+  );
+  const webContainer =
+    /^(?:connect|frame)-src https:\/\/(?:\*\.)?(?:stackblitz\.com|webcontainer(?:-api)?\.io)$/;
+  expect(directives).toContainEqual(['default-src', "'self'"]);
+  expect(others.filter((other) => !webContainer.test(other))).toEqual([]);
+});
