@@ -24,6 +24,8 @@ const baselinePort = 4397;
 /** The time in which a learner reads the failure, and the pause between their last key and Submit. */
 const readingMs = 3_000;
 const pauseMs = 1_500;
+/** The verdict on a mistake in stage 4 or 5. That of a stage with parts names the next part instead. */
+const lateFailure = /[34] of 5 stages passed|Stage [45]: .*Next:/;
 
 interface Subject {
   slug: string;
@@ -149,7 +151,7 @@ async function timeSubmit(page: Page): Promise<{ failureMs: number; verdictMs: n
   await page.waitForTimeout(pauseMs);
   const failureMs = page.evaluate(timeNextFailure);
   const verdictMs = await submit(page);
-  await page.locator('.verdict .outcome', { hasText: /[34] of 5 stages passed/ }).waitFor();
+  await page.locator('.verdict .outcome', { hasText: lateFailure }).waitFor();
   await page.getByText('(preparing…)').waitFor({ state: 'detached' });
   await page.waitForTimeout(readingMs);
   return { failureMs: await failureMs, verdictMs };
