@@ -67,8 +67,8 @@ function Commands({ session }: { session: TerminalSession }) {
         ))}
       </dl>
       <p>
-        Only the hidden tests decide whether a stage has passed. Only the .ts files and JSON data in this folder
-        are saved.
+        Only the hidden tests decide whether a stage has passed. Only the .ts files and JSON data in this
+        folder are saved.
       </p>
     </>
   );
