@@ -8,10 +8,17 @@ import { press } from '../support/pages/interview-page.ts';
 import { importCode, openKata, submit } from '../support/pages/kata-page.ts';
 import { programButton, programs, programVerdict } from '../support/samples/programs.ts';
 
-/** A picture leaves out the site's header, so the window is that much taller. */
 const devices = { laptop: { width: 1280, height: 780 }, phone: { width: 390, height: 700 } };
-const headerHeight = 58;
-const windowFor = ({ width, height }: typeof devices.laptop) => ({ width, height: height + headerHeight });
+
+/** A picture leaves out the site's header, so the window must be that much taller. Returns the header's height. */
+async function fitWindow(page: Page, { width, height }: typeof devices.laptop): Promise<number> {
+  await page.setViewportSize({ width, height });
+  const headerHeight = await page
+    .locator('.site-header')
+    .evaluate((header: HTMLElement) => header.offsetHeight);
+  await page.setViewportSize({ width, height: height + headerHeight });
+  return headerHeight;
+}
 
 async function openSolved(page: Page, slug: string): Promise<void> {
   const { solution } = await loadKata(`${katasDir}/${slug}`);
@@ -27,6 +34,8 @@ const scenes: Record<string, (page: Page) => Promise<void>> = {
     const { impostors } = await loadKata(`${katasDir}/lru-cache`);
     const files = impostors.find(({ name }) => name === 'get-only-sets-again')?.files ?? {};
     await openKata(page);
+    // No WebContainer can start in a test, and the note about that would cover the failure.
+    await page.getByRole('button', { name: 'Turn it off' }).click();
     await importCode(page, { kata: 'lru-cache', language: 'typescript' }, files);
     await page.reload();
     await page.locator('.monaco-editor .view-line').first().waitFor();
@@ -60,7 +69,7 @@ const scenes: Record<string, (page: Page) => Promise<void>> = {
   },
 };
 
-test.use({ viewport: windowFor(devices.laptop), deviceScaleFactor: 1.5 });
+test.use({ viewport: devices.laptop, deviceScaleFactor: 1.5 });
 
 for (const [name, stage] of Object.entries(scenes)) {
   test(`the picture “${name}” can be taken`, async ({ page }, info) => {
@@ -68,11 +77,12 @@ for (const [name, stage] of Object.entries(scenes)) {
     const folder = isKept ? 'content/widgets/tour/pictures' : info.outputPath();
     await mkdir(folder, { recursive: true });
     await stage(page);
+    await fitWindow(page, devices.laptop);
     if (isKept && name === 'program') await page.screenshot({ path: 'public/lockstep.png', scale: 'css' });
     // Playwright cannot write WebP.
     const session = await page.context().newCDPSession(page);
     for (const [device, size] of Object.entries(devices)) {
-      await page.setViewportSize(windowFor(size));
+      const headerHeight = await fitWindow(page, size);
       if (name === 'canvas' && device === 'phone') await showTab(page, 'Diagram');
       for (const colorScheme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme });
