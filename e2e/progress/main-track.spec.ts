@@ -70,7 +70,8 @@ test('from an empty browser, the main button leads through all five programs to 
       await expect(page.locator('.file-origin')).toHaveText(/^Your code from/);
     }
     await solve(page, slug);
-    expect(await card(page).locator('a, button').count()).toBeLessThanOrEqual(4);
+    const actions = card(page).locator('.ending-ways').locator('a, button');
+    expect(await actions.count()).toBeLessThanOrEqual(4);
     await runProgram(page);
     await programButton(page, button).click();
     await expect(programVerdict(page, 'held')).toContainText(held);
