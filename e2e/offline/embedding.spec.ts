@@ -92,7 +92,7 @@ test('an interview moves to a tab, whose home page then lists it', async ({ page
   await expect(tab.locator('[data-row=interviews]').getByRole('link')).toHaveAttribute('href', path);
 });
 
-test('without pop-ups, a link carries a quiz answer', async ({ page, context, embed }) => {
+test('without pop-ups, a link carries a quiz answer @gate', async ({ page, context, embed }) => {
   await blockFrameStorage(page);
   const frame = await embed(lesson, 'sandbox="allow-scripts allow-same-origin"');
   await frame.locator('.quiz-choice:not([data-right]) summary').first().click();
