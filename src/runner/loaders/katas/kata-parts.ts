@@ -9,6 +9,7 @@ import { answerFiles } from '../../../shared/domain/kata/questions.ts';
 import { rulesSchema, type Rules } from '../../../shared/domain/kata/rules.ts';
 import { parseRequestsFile } from '../../domain/requests-file.ts';
 import { isBuildingPages } from '../../../shared/loaders/build-cache.ts';
+import { isDevServer } from '../../../shared/loaders/mistakes.ts';
 import { readSourceFile } from '../../../shared/loaders/files/read-source.ts';
 import { listFiles, listFolder, readFiles } from '../../../shared/loaders/files/folder.ts';
 import { readDataFile } from '../../../shared/loaders/files/data-file.ts';
@@ -160,8 +161,9 @@ export async function readKataParts(
   const solution = written && withProvidedFiles(written, starter ?? {}, problems);
   const stageSolutions =
     kata && starter ? await readStageSolutions(dir, kata, starter, sideProblems, solution) : [];
-  // No page shows impostors or alternatives, and they are most of a kata's YAML.
-  const needsVariants = solution !== undefined && !isBuildingPages();
+  // Impostors and alternatives are most of a kata's YAML. Only the dev server's pages need them, to show their mistakes.
+  const isStaticBuild = isBuildingPages() && !isDevServer();
+  const needsVariants = solution !== undefined && !isStaticBuild;
   const impostors = needsVariants
     ? await readImpostors(dir, { solution, stageSolutions }, checkProblems)
     : [];
