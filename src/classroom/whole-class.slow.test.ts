@@ -50,6 +50,7 @@ const canvas = {
     `"Student, Test",999,,${'0a'.repeat(20)},A,`,
   ],
   columns: { id: 'ID', grade: 'A tiny kata (55)' },
+  zero: 0,
 };
 
 const moodle = {
@@ -64,11 +65,13 @@ const moodle = {
     }),
   ],
   columns: { id: 'Identifier', grade: 'Grade' },
+  // Moodle would skip a 0, and stores this as one.
+  zero: 0.000001,
 };
 
 it.each([canvas, moodle])(
   'grades a class of 40 from $lms’s download to its import file',
-  async ({ lms, path, roster, columns }) => {
+  async ({ lms, path, roster, columns, zero }) => {
     const uploads = [...students, stranger].flatMap((one) =>
       one.file ? [[path(one, one.file[0]), one.file[1]] as const] : [],
     );
@@ -89,7 +92,7 @@ it.each([canvas, moodle])(
       .map((row) => [row[columns.id]?.replace('Participant ', ''), Number(row[columns.grade])])
       .filter(([id]) => id !== '');
     const graded = students.filter(({ grade }) => grade !== undefined);
-    expect(imported.sort()).toEqual(graded.map(({ id, grade }) => [id, grade]));
+    expect(imported.sort()).toEqual(graded.map(({ id, grade }) => [id, grade === 0 ? zero : grade]));
 
     const rows = await table('grades.csv');
     expect(rows).toHaveLength(uploads.length);
