@@ -4,6 +4,7 @@ import { filesReaching, type Importers } from './reaching-tests.ts';
 import type { Part } from './run-parts.ts';
 
 interface EngineCheck {
+  /** Its name is the arguments with which `npm test` repeats it. */
   part: Part;
   /** Patterns of its tests and of its engine's source. Whatever these files load counts too. */
   sources: string[];
@@ -34,12 +35,12 @@ const inBrowser = ['src/grading/{engine/worker-*.ts,runtimes/worker/**}', 'src/s
 
 export const checks: EngineCheck[] = [
   {
-    part: { name: 'kata-engine', commands: ['vitest run --project=engines engines/katas'] },
+    part: { name: 'engines katas', commands: ['vitest run --project=engines engines/katas'] },
     sources: [...sandbox, 'src/kit/**', 'src/grading/python/**', 'content/tests/engines/katas.*'],
     ignored: [...withoutVerdicts, ...inBrowser, 'src/lab/**'],
   },
   {
-    part: { name: 'lab-engine', commands: ['vitest run --project=engines engines/challenges'] },
+    part: { name: 'engines challenges', commands: ['vitest run --project=engines engines/challenges'] },
     sources: [
       ...sandbox,
       'src/lab/{challenge,engine,handlers,model}/**',
@@ -57,7 +58,7 @@ export const checks: EngineCheck[] = [
     ],
   },
   {
-    part: { name: 'equal-verdicts', commands: ['playwright test grading/equal-verdicts'] },
+    part: { name: 'browser equal-verdicts', commands: ['playwright test grading/equal-verdicts'] },
     sources: [
       ...sandbox,
       'src/kit/**',
