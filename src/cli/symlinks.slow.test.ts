@@ -57,7 +57,7 @@ it('runs the engine from a `.cache` that is a symbolic link', async () => {
   await writeFiles(join(real, 'cached/katas/tiny'), tinyKata);
   await symlink(join(real, 'tmp'), join(real, 'cached/.cache'), 'junction');
   expect(await lockstep('grade', join(real, 'class'), '--course', join(real, 'cached'))).toContain(
-    '1 passed',
+    '1 with full points, 0 with fewer, 0 not graded',
   );
 });
 
