@@ -74,16 +74,20 @@ test('the figure shows an error in the code without scrolling', async ({ page })
   await expect(page.locator('#pane-figure .failure-message')).toBeInViewport({ ratio: 0.999 });
 });
 
-/** The names of the controls in the window. The editor itself is not one. */
+/**
+ * The names of the controls in the window. The editor itself is not one. Links to the same address count once: a brief
+ * repeats the heading's link to its lesson, because it is also the README of a downloaded folder.
+ */
 const visibleControls = (page: Page): Promise<string[]> =>
-  page.locator('a[href], button, summary, select, input, [role=separator]').evaluateAll((all) =>
-    all.flatMap((control) => {
+  page.locator('a[href], button, summary, select, input, [role=separator]').evaluateAll((all) => {
+    const shown = all.filter((control) => {
       const [{ x, y, width, height } = new DOMRect()] = control.getClientRects();
       const isHit = control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-      const isShown = isHit && control.checkVisibility({ opacityProperty: true });
-      return isShown ? [control.ariaLabel ?? control.textContent.trim()] : [];
-    }),
-  );
+      return isHit && control.checkVisibility({ opacityProperty: true });
+    });
+    const distinct = new Map(shown.map((control) => [control.getAttribute('href') ?? control, control]));
+    return [...distinct.values()].map((control) => control.ariaLabel ?? control.textContent.trim());
+  });
 
 for (const slug of [
   'lru-cache',
