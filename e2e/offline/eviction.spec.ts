@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { openEditor, paletteItem } from '../support/pages/design-editor.ts';
+import { goToCanvas } from '../support/pages/interview-page.ts';
 import { fillEditor, openKata } from '../support/pages/kata-page.ts';
 import { lesson } from '../support/pages/lesson-page.ts';
 
@@ -49,6 +50,16 @@ test('a design requests it too, but no visit does, and a grant needs no warning'
   await expect.poll(requests).toBe(1);
   await expect(bannerOf(page)).toBeHidden();
 });
+
+for (const width of [1280, 360]) {
+  test(`at ${width} px, an interview’s buttons can be scrolled clear of the warning`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 800 });
+    await answerRequests(page, false);
+    await page.goto('/challenges/seat-booking/interview/');
+    await goToCanvas(page, 'Start the interview');
+    await expect(bannerOf(page)).toContainText('This browser may delete your work');
+  });
+}
 
 test('Safari’s users are warned after their first edit, and offered the export', async ({ page }) => {
   await answerRequests(page, true);

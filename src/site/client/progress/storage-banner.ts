@@ -106,5 +106,9 @@ customElements.define('storage-banner', StorageBanner);
 
 // Whatever scrolls leaves room for the notices.
 const notices = queryRequired(document.body, '.notices');
-const publishHeight = (): void => root.style.setProperty('--notices-height', `${notices.offsetHeight}px`);
+const publishHeight = (): void => {
+  // The gap below the notices counts too: on a tool's page, it is as high as the status bar.
+  const height = notices.offsetHeight === 0 ? 0 : innerHeight - notices.getBoundingClientRect().top;
+  root.style.setProperty('--notices-height', `${height}px`);
+};
 new ResizeObserver(() => requestAnimationFrame(publishHeight)).observe(notices);
