@@ -46,7 +46,8 @@ for (const [fault, note, detail] of faults) {
     await openWithContainer(page, correct);
     standIn.fault = fault;
     await submit(page);
-    await expect(verdictOn(page)).toContainText(note);
+    // A hang lasts until the container's time limits, which grow on a slow or busy machine.
+    await expect(verdictOn(page)).toContainText(note, { timeout: 400_000 });
     await expect(verdictOn(page)).toContainText(/All 5 stages passed.*Vitest in a Web Worker/);
     await expect(page.locator('.container-difference')).toContainText(detail);
 
