@@ -67,7 +67,9 @@ async function measure(browser: Browser, subjects: readonly Subject[], solution:
     page.setDefaultTimeout(120_000);
     await openKata(page, slug);
     record('editor ready, ms', await page.evaluate(() => performance.now()));
-    await page.getByRole('button', { name: 'Turn it off' }).click();
+    // A new course has no WebContainer, but that of the other checkout may have one.
+    const turnOff = page.getByRole('button', { name: 'Turn it off' });
+    if (await turnOff.isVisible()) await turnOff.click();
     await fillEditor(page, solution);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     const sizes = Object.values(await host.drain());
