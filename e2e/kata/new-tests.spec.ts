@@ -99,7 +99,7 @@ test('a student who returns sees old points as old, keeps the pass and gets the 
   await expect(page.locator('#editor .view-lines')).toContainText('A corrected sample');
   await handIn(page);
   await expect(handInPoints(page)).toHaveText(fewerPoints);
-  await expect(page.locator('[data-stage-state]').last()).toContainText('✓');
+  await expect(page.locator('[data-stage-state]').last()).toContainText('passed earlier, now fails');
 });
 
 test('Hand in grades with the published tests in a tab that was left open', async ({ page }) => {
