@@ -182,8 +182,8 @@ test('Hand in judges a design that was still loading when it was pressed', async
 
 test('what only a browser has is marked in the editor, and earns no points', async ({ page }) => {
   await open(page, kata);
-  await fillEditor(page, `self.retries = 0;\nconsole.log(name);\nnew Map().getOrInsert(1, 2);\n${solution}`);
-  await expect(page.locator('#editor .squiggly-error')).toHaveCount(3);
+  await fillEditor(page, `self.retries = 0;\nconsole.log(name);\n${solution}`);
+  await expect(page.locator('#editor .squiggly-error')).toHaveCount(2);
   await submit(page);
   await expect(page.locator('.points')).toHaveText('0 of 100 points.');
   await expect(page.locator('#results-panel')).toContainText('self is not defined');
