@@ -4,7 +4,7 @@ import { filesReaching, type Importers } from './reaching-tests.ts';
 import type { Part } from './run-parts.ts';
 
 interface EngineCheck {
-  /** Its name is the arguments with which `npm test` repeats it. */
+  /** `npm test <name>` runs this check again. */
   part: Part;
   /** Patterns of its tests and of its engine's source. Whatever these files load counts too. */
   sources: string[];

@@ -65,7 +65,7 @@ const moodle = {
     }),
   ],
   columns: { id: 'Identifier', grade: 'Grade' },
-  // Moodle would skip a 0, and stores this as one.
+  // Moodle skips a grade of 0, but rounds this value to 0.
   zero: 0.000001,
 };
 
